@@ -126,7 +126,7 @@ test(
     await declare('first', ['target/app'], { remove: 'made' });
     await declare('second', ['linked/app/db']);
     await onSpare('echo kept >linked/app/db/data');
-    expect((await tryToDeclare('first', [])).stdout).toContain('/srv/linked/app/db is declared');
+    expect((await tryToDeclare('first', [])).stdout).toContain('second@spare declares directory /srv/linked/app/db');
     expect(await onSpare('cat target/app/db/data')).toBe('kept\n');
   },
   LONG_MS,
@@ -139,8 +139,11 @@ test(
     const wipe = () => applyRole('wipe', 'spare', "resources: () => [absent('/srv/old', { recursive: true })]");
     for (const [resource, refusal] of [
       ["directory('/srv/old/db')", 'would delete /srv/old, but keeper@spare'],
-      ["directory('/srv/shortcut/db')", 'keeper@spare uses /srv/shortcut/db, which a symbolic link'],
-      ["user('keeper', { system: true, home: '/srv/shortcut/db' })", 'keeper@spare uses /srv/shortcut/db'],
+      ["directory('/srv/shortcut/db')", 'keeper@spare declares directory /srv/shortcut/db, and a symbolic link'],
+      [
+        "user('keeper', { system: true, home: '/srv/shortcut/db' })",
+        'keeper@spare declares user keeper, which uses /srv/shortcut/db',
+      ],
     ]) {
       expect(await applyRole('keeper', 'spare', `resources: () => [${resource}]`)).toMatchObject({ exitCode: 0 });
       const { exitCode, stdout, stderr } = await wipe();
@@ -203,24 +206,29 @@ test(
   LONG_MS,
 );
 
-test(
-  'a plan warns if a shared file may not trigger its watchers',
-  async () => {
-    const shared = (content: string) => `file('/srv/watched.conf', { content: '${content}' }),`;
-    const watching = (watched: string) => `${watched}
-      unit('watcher.service', { content: '[Service]\\nExecStart=sleep infinity\\n' }),
-      service('watcher', { running: true, restartOn: [${watched}] })`;
-    const output = async (command: string, one: string, two: string, ...options: string[]) => {
-      const { stdout, stderr } = await runPair('spare', command, one, two, ...options);
-      return stdout + stderr;
+test.each([
+  ['first', false],
+  ['second', true],
+])(
+  'a shared file restarts the service of the %s role when it is changed, edited in part or dropped',
+  async (_, isSecond) => {
+    const whole = (content: string) => `file('/srv/watched.conf', { content: '${content}' }),`;
+    const part = (name: string, text: string) => `file('/srv/parts.conf', { blocks: { ${name}: '${text}' } }),`;
+    const starts = async (watched: string, other: string) => {
+      const watching = `${watched}
+        unit('watcher.service', { content: '[Service]\\nExecStart=sh -c "echo >>/srv/starts; exec sleep infinity"\\n' }),
+        service('watcher', { running: true, restartOn: [${watched}] })`;
+      await onSpare(': >starts');
+      const [one, two] = isSecond ? [other, watching] : [watching, other];
+      expect(await runPair('spare', 'apply', one, two, '-y')).toMatchObject({ exitCode: 0 });
+      return (await onSpare('cat starts')).length;
     };
-    const first = await output('apply', watching(shared('a')), shared('a'), '-y');
-    expect(first).not.toContain('may not trigger');
-    await onSpare('systemctl is-active watcher');
-    const warning = 'file /srv/watched.conf, so that may not trigger service watcher';
-    expect(await output('plan', watching(shared('b')), shared('b'))).toContain(`change ${warning}`);
-    expect(await output('plan', watching(''), '')).toContain(`drop ${warning}`);
-    expect(await output('plan', watching(shared('b')), '')).not.toContain('may not trigger');
+    await starts(whole('a') + part('own', 'a'), whole('a') + part('other', 'a'));
+    expect(await starts(whole('b') + part('own', 'a'), whole('b') + part('other', 'a'))).toBe(1);
+    expect(await starts(whole('b') + part('own', 'a'), whole('b') + part('other', 'b'))).toBe(1);
+    expect(await starts(part('own', 'a'), part('other', 'b'))).toBe(1);
+    expect(await starts(part('own', 'a'), part('other', 'b'))).toBe(0);
+    expect(await runPair('spare', 'destroy', '', '', '-y')).toMatchObject({ exitCode: 0 });
   },
   LONG_MS,
 );

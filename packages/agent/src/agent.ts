@@ -255,7 +255,6 @@ export function startAgent(options: AgentOptions): Agent {
   const watcher: DriftWatcher | undefined = options.watchesHost
     ? new DriftWatcher({
         catalogs: parts.catalogs,
-        providers: options.providers,
         log,
         instances: () => Object.values(journal.state.ledger.instances),
         isIdle: () => assignments.isIdle(),

@@ -22,6 +22,25 @@ export type Parallel = z.infer<typeof Parallel>;
 /** A guard command as an argv array. The resource is skipped unless it exits with 0 when the resource is reached. */
 export const OnlyIf = z.array(z.string().min(1).max(65_536)).min(1).max(64);
 
+const paths = z.array(z.string().min(1).max(4096)).max(100).readonly().optional();
+
+/** The absolute paths that a resource uses. Rolecall refuses to delete them while the resource is declared. */
+export const KindPaths = z.strictObject({
+  /** Files and links that it owns. Removing the resource deletes them. */
+  files: paths,
+  /** Directories that removing the resource deletes with their contents. */
+  trees: paths,
+  /** Files and directories that it changes, and that outlive it. */
+  edits: paths,
+  /** Where its programs keep data, such as a container's volumes. */
+  data: paths,
+  /** Other paths that it depends on, such as a file with a password. */
+  needs: paths,
+  /** Paths that applying the resource deletes. */
+  clears: paths,
+});
+export type KindPaths = z.infer<typeof KindPaths>;
+
 /** A resource to manage on one host. `params` depend on the kind, and contain markers in place of secrets. */
 export const CatalogResource = z.strictObject({
   kind: KindName,
@@ -34,6 +53,8 @@ export const CatalogResource = z.strictObject({
   guardWrites: z.literal(true).optional(),
   /** The pack that provides the kind. Omitted for built-in kinds. */
   pack: Sha256.optional(),
+  /** The paths that a custom kind declares. Those of a built-in kind follow from `params`. */
+  paths: KindPaths.optional(),
   source: Source,
 });
 export type CatalogResource = z.infer<typeof CatalogResource>;

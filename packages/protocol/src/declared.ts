@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { OnlyIf, Parallel, Removal } from './catalog.ts';
+import { KindPaths, OnlyIf, Parallel, Removal } from './catalog.ts';
 import { KindName } from './ids.ts';
 import { OpaqueJson } from './json.ts';
 import { Source } from './source.ts';
@@ -13,6 +13,7 @@ export const Declared = z.strictObject({
   parallel: Parallel.optional(),
   onlyIf: OnlyIf.optional(),
   guardWrites: z.literal(true).optional(),
+  paths: KindPaths.optional(),
   source: Source,
 });
 export type Declared = z.infer<typeof Declared>;

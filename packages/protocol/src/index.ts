@@ -39,7 +39,7 @@ export type { Period } from './api/windows.ts';
 export { FollowedSite, FollowSettings, Rotation, Schedule, ScheduledTask } from './api/workflow.ts';
 export { Answer, Ask } from './ask.ts';
 export { BYTES_IN } from './byte-units.ts';
-export { Catalog, CatalogResource, OnlyIf, Parallel, Removal } from './catalog.ts';
+export { Catalog, CatalogResource, KindPaths, OnlyIf, Parallel, Removal } from './catalog.ts';
 export { Action, Change, Difference, type RunWarning, Warning } from './change.ts';
 export { Declared } from './declared.ts';
 export { decode } from './decode.ts';
@@ -125,6 +125,7 @@ export {
   REVISION_OF_MASKS,
   REVISION_OF_PACKAGES,
   REVISION_OF_PACKS,
+  REVISION_OF_PATHS,
   REVISION_OF_PREPARATION,
   REVISION_OF_READING,
   REVISION_OF_RESTORED,

@@ -159,7 +159,13 @@ export const REVISION_OF_EXCHANGES = 16;
 /** First revision in which a plan lists the removal of a resource that several instances drop together. */
 export const REVISION_OF_SIBLINGS = 17;
 
-/** Maximum number of `siblings` in a plan request, so that it fits in a frame. */
+/**
+ * First revision in which an agent knows every kind's paths, gets `siblings` with an assignment, and triggers the
+ * watchers of other instances.
+ */
+export const REVISION_OF_PATHS = 18;
+
+/** Maximum number of `siblings` in a request, so that it fits in a frame. */
 export const MAX_SIBLINGS = 500;
 
 /** Maximum input or output per exchange, so that it fits in a frame as base64. */

@@ -86,6 +86,20 @@ export const ToAgent = z.discriminatedUnion('type', [
     packages: PackageRules.optional(),
     exclusive: ExclusiveRules.optional(),
     checks: EffectChecks.optional(),
+    /** As in a plan. Omitted for jobs and the steps of recipes. */
+    siblings: z
+      .array(
+        z.strictObject({
+          instance: InstanceId,
+          catalog: Sha256,
+          /** Its catalog before the run, if that is a different one. */
+          applied: Sha256.optional(),
+          /** Its turn is still to come, and its plan changes a service. */
+          due: z.literal(true).optional(),
+        }),
+      )
+      .max(MAX_SIBLINGS)
+      .optional(),
   }),
   /** Cancels the rest of an assignment. `kill` also terminates a job's running command. */
   z.strictObject({ type: z.literal('cancel'), assignment: AssignmentId, kill: z.boolean().optional() }),

@@ -45,7 +45,7 @@ async function bundled(file: string): Promise<readonly string[]> {
   return Object.keys(metafile.inputs);
 }
 
-test.each(['providers.ts', 'contract/compare.ts', 'contract/error.ts'])(
+test.each(['providers.ts', 'path-conflicts.ts', 'contract/compare.ts', 'contract/error.ts'])(
   '%s does not pull the schema library into the agent',
   async (file) => {
     const files = await bundled(file);

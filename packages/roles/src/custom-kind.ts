@@ -1,4 +1,4 @@
-import { CustomKind } from '@rolecall/protocol';
+import { CustomKind, type KindPaths } from '@rolecall/protocol';
 import type { Kind } from '@rolecall/resources';
 import { inputSchema } from '@rolecall/resources/json-schema';
 import type { z } from 'zod';
@@ -16,6 +16,13 @@ export interface KindInput<Name extends string, Params extends z.ZodObject>
    * pack that an admin must approve.
    */
   readonly provider: URL;
+  /**
+   * Returns the paths that a resource uses and deletes. Rolecall then refuses to delete them for another resource, and
+   * to remove this one while another uses them.
+   * @default the key counts as a used path, if it starts with a slash
+   * @example paths: ({ name }) => ({ files: [`/etc/shop/${name}.conf`], data: [`/var/lib/shop/${name}`] })
+   */
+  readonly paths?: (params: z.infer<Params>) => KindPaths;
 }
 
 const NAME = /^[a-z][a-z0-9-]{0,62}\.[a-z][a-zA-Z0-9]{0,40}$/;

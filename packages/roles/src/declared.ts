@@ -1,4 +1,4 @@
-import type { JsonObject, Removal, Source } from '@rolecall/protocol';
+import type { JsonObject, KindPaths, Removal, Source } from '@rolecall/protocol';
 
 /**
  * A declared resource and its source location. It can also be used as a reference to the resource, as in `restartOn:
@@ -11,6 +11,7 @@ export interface Declared<Kind extends string = string> {
   readonly remove?: Removal;
   readonly onlyIf?: readonly string[];
   readonly guardWrites?: true;
+  readonly paths?: KindPaths;
   readonly source: Source;
 }
 

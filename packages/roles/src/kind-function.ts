@@ -1,4 +1,4 @@
-import { OnlyIf, Removal, type Source, secretsIn } from '@rolecall/protocol';
+import { KindPaths, OnlyIf, Removal, type Source, secretsIn } from '@rolecall/protocol';
 import { compileWhenHot } from '@rolecall/protocol/compile-when-hot';
 import type { InputOf } from '@rolecall/resources';
 import type { z } from 'zod';
@@ -63,6 +63,7 @@ interface AnyKind {
   readonly kind: string;
   readonly params: z.ZodObject;
   readonly key: (params: never) => string;
+  readonly paths?: (params: never) => KindPaths;
 }
 
 type Options<K, Key extends string> = Written<Omit<InputOf<K>, Key>> & CommonOptions;
@@ -110,6 +111,7 @@ export function declaredAt<K extends AnyKind>(
     ...(remove === undefined ? {} : { remove }),
     ...conditionOf(onlyIf, at),
     ...writeAccessOf(guardWrites, at),
+    ...(kind.paths && { paths: checkedPaths(kind.kind, kind.paths(parsed.data as never), at) }),
   };
   const resource = declare({ kind: kind.kind, key, params: plainAt(parsed.data, at), ...common, source: at });
   recordOwnerless(resource, params);
@@ -123,6 +125,15 @@ function conditionOf(onlyIf: CommonOptions['onlyIf'], at: Source): Pick<Declared
   throw new RoleError('bad_resource', '`onlyIf` must be a command and its arguments, and must not contain secrets', {
     at,
   });
+}
+
+function checkedPaths(kind: string, paths: unknown, at: Source): KindPaths {
+  const { data } = KindPaths.safeParse(paths);
+  const isValid = (path = '/'): boolean => path.startsWith('/') && secretsIn(path).length === 0;
+  if (data !== undefined && Object.values(data).flat().every(isValid)) return JSON.parse(JSON.stringify(data));
+  const lists = Object.keys(KindPaths.shape).join(', ');
+  const message = `invalid ${kind}: \`paths\` must return lists of absolute paths without secrets, named ${lists}`;
+  throw new RoleError('bad_resource', message, { at });
 }
 
 function writeAccessOf(guardWrites: unknown, at: Source): Pick<Declared, 'guardWrites'> {

@@ -1,6 +1,9 @@
 import type { SecretName } from '@rolecall/protocol';
+import { z } from 'zod';
 import { act } from './act.ts';
+import { defineKind } from './custom-kind.ts';
 import { RoleError } from './error.ts';
+import { kindFunction } from './kind-function.ts';
 import { command, directory, file, group, link, pkg, service, sysctl, unit, user } from './kinds.ts';
 import { Secret } from './secret.ts';
 
@@ -46,6 +49,22 @@ describe('a resource', () => {
     expect(command('x', { argv: ['true'], environment: { TOKEN: secret } }).params.environment).toEqual({
       TOKEN: `${secret}`,
     });
+  });
+
+  test('of a custom kind carries the paths that the kind declares', () => {
+    const kind = defineKind({
+      kind: 'shop.store',
+      summary: 'A store.',
+      params: z.strictObject({ name: z.string(), root: z.string() }),
+      key: ({ name }) => name,
+      paths: ({ name, root }) => ({ data: [`${root}/${name}`] }),
+      holdsData: true,
+      example: '',
+      provider: new URL('file:///kinds/hash/provider.json'),
+    });
+    const store = kindFunction(kind, 'name');
+    expect(store('orders', { root: '/srv' }).paths).toEqual({ data: ['/srv/orders'] });
+    expect(() => store('orders', { root: 'srv' })).toThrow('`paths` must return lists of absolute paths');
   });
 
   test('has a function for each kind', () => {

@@ -17,10 +17,8 @@ import { dirname } from 'node:path';
 import type { CatalogResource } from '@rolecall/protocol';
 import type { Discovered, DiscoveredResource } from '@rolecall/protocol/discovery';
 import { secretsIn } from '@rolecall/protocol/secret-marker';
-import type { AnyProvider } from '@rolecall/resources';
-import { providers } from '@rolecall/resources/providers';
 import { textDiff } from '@rolecall/resources/text-diff';
-import { ownsTree, pathsOf } from '../apply/managed/resources.ts';
+import { managedPathsOf, ownsTree } from '../apply/managed/resources.ts';
 import { networkMounts } from '../facts/mount-table.ts';
 import { namesById } from './accounts.ts';
 import { DEFAULT_LINES, DEFAULT_LINKS, GENERATED, isGeneratedLink, templatesOf } from './noise.ts';
@@ -103,9 +101,8 @@ export class FileScanner {
   constructor(scan: Scan) {
     this.#scan = scan;
     this.#packaged = packagedPaths(scan);
-    const byKind: Readonly<Record<string, AnyProvider>> = providers;
     for (const resource of scan.declared)
-      for (const path of pathsOf(resource, byKind[resource.kind])) this.#managed.set(path, resource);
+      for (const path of managedPathsOf(resource)) this.#managed.set(path, resource);
   }
 
   run(): void {

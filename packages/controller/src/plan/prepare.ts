@@ -164,8 +164,8 @@ export async function prepare(deps: PlanDeps, request: PrepareRequest): Promise<
     ...factSchemaNotes(claims),
     ...excludedHostNotes(chosen, limited),
   ];
-  const shared = { unselectedPackages: unselected.packages ?? new Map(), sharedFiles: claims.sharedFiles };
-  return { site, graph, evaluator, uses, decisions, notes, ...shared, instances: scopeLocks(site, all) };
+  const unselectedPackages = unselected.packages ?? new Map();
+  return { site, graph, evaluator, uses, decisions, notes, unselectedPackages, instances: scopeLocks(site, all) };
 }
 
 /** Claims the resources of an unselected instance, so that no other instance's leftovers or packages displace them. */

@@ -23,7 +23,6 @@ import type {
 import type { DeclaredPackage } from '@rolecall/protocol/package-rules';
 import type { SiteHost } from '../store/hosts/host-roles.ts';
 import type { InstanceBefore } from '../store/versions/deployments.ts';
-import type { SharedFiles } from './conflicts/shared-files.ts';
 import type { Evaluator } from './evaluator/evaluator.ts';
 import type { Graph } from './graph/graph.ts';
 import type { SourceApply } from './history/site-version.ts';
@@ -122,7 +121,6 @@ export interface Prepared {
   readonly uses?: ReadonlyMap<string, PreparedUse>;
   /** The packages of the uses that `--tags` or `--skip-tags` exclude, by host. They must stay as they are declared. */
   readonly unselectedPackages?: ReadonlyMap<HostName, readonly DeclaredPackage[]>;
-  readonly sharedFiles?: SharedFiles;
   /** In a rollback: the parts of earlier sites that it restores. */
   readonly restores?: readonly SiteSelection[];
   /** In a rollback: the labels and roles that the site's hosts have afterwards. */

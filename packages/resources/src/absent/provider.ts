@@ -33,7 +33,7 @@ export const absentProvider: Provider<AbsentParams, AbsentState> = {
   want: () => ({ there: 'nothing' }),
   read: readAll,
   affects: durabilityWarnings,
-  footprint: ({ path }) => ({ paths: [path] }),
+  footprint: () => ({}),
   async foresee(host, { params: { path, recursive } }) {
     if (!recursive && (await isNonEmptyDirectory(host, path))) throw notEmpty(path);
   },

@@ -25,7 +25,7 @@ export const absent = defineKind({
   holdsData: false,
   notes: [
     'A rollback restores a file or a link, and warns that it cannot restore the contents of a directory.',
-    'With `recursive`, it refuses to delete a directory in which another role declares a path, a home or a volume.',
+    'It refuses to delete a path that another role uses, such as its file, home or volume, or a directory that contains one.',
     'Once it is no longer declared, the path is unmanaged.',
   ],
 });

@@ -68,7 +68,7 @@ export const alternativesProvider: Provider<AlternativesParams, AlternativesStat
   async write(host, changes) {
     for (const { params } of changes) await write(host, params);
   },
-  footprint: () => ({ paths: [] }),
+  footprint: () => ({}),
   gone: ({ chosen }) => !chosen,
   async remove(host, { name }) {
     if ((await readSelection(host, name))?.chosen) await change(host, name, ['--auto', name]);

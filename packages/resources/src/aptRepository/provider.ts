@@ -4,6 +4,7 @@ import type { Entry, FileWrite, Host } from '../contract/host.ts';
 import type { Observed, Provider } from '../contract/provider.ts';
 import { expiryWarnings } from '../host/expiry.ts';
 import { isRhel } from '../host/family.ts';
+import { aptKeyPath, aptPaths, aptSourcesPath, KEYRINGS } from '../host/locations.ts';
 import { capturePaths, filePriors, restorePaths } from '../host/path-prior.ts';
 import { modeText } from '../host/paths.ts';
 import { readEach } from '../host/read-each.ts';
@@ -31,14 +32,11 @@ const TRUSTED = 'valid';
 
 type Wanted = AptRepositoryParams;
 
-const KEYRINGS = '/etc/apt/keyrings';
 const DIRECTORY = { owner: 'root', group: 'root', mode: 0o755 };
 const FILE = { owner: 'root', group: 'root', mode: 0o644 };
 const accessOf = ({ owner, group, mode }: Pick<Entry, 'owner' | 'group' | 'mode'>): string =>
   `${owner}:${group} ${modeText(mode)}`;
 
-const sourcesPath = ({ name }: Wanted): string => `/etc/apt/sources.list.d/${name}.sources`;
-const keyPath = ({ name }: Wanted): string => `${KEYRINGS}/${name}.asc`;
 /** Paths for testing a repository. apt doesn't load them by itself, but its user can read them. */
 const trialPaths = ({ name }: Wanted) => ({
   sources: `/etc/apt/rolecall-${name}.sources`,
@@ -62,7 +60,7 @@ function sourcesOf(params: Wanted, key: string): string {
   return [`${OURS}\n`, ...lines].join('');
 }
 
-const signedBy = (params: Wanted): string => params.keyFile ?? keyPath(params);
+const signedBy = (params: Wanted): string => params.keyFile ?? aptKeyPath(params);
 
 /** Without a trailing newline, apt ignores the last line of an armoured key. */
 const keyText = (key: string): string => `${key.trim()}\n`;
@@ -86,9 +84,9 @@ const want = (params: Wanted): Partial<AptRepositoryState> => ({
 async function read(host: Host, params: Wanted): Promise<Observed<AptRepositoryState>> {
   if (await isRhel(host))
     return { is: 'unknown', reason: 'this host has no apt. Use dnfRepository on the RHEL family.' };
-  const sources = await lookAtFile(host, sourcesPath(params));
+  const sources = await lookAtFile(host, aptSourcesPath(params));
   if (sources.is !== 'file') return sources;
-  const key = params.key === undefined ? undefined : await lookAtFile(host, keyPath(params));
+  const key = params.key === undefined ? undefined : await lookAtFile(host, aptKeyPath(params));
   if (key?.is === 'unknown') return key;
   const files = [sources, ...(key?.is === 'file' ? [key] : [])];
   const facts = await factsOf(host, params);
@@ -123,7 +121,7 @@ const expiredAt = (facts: KeyFacts | undefined): string | undefined =>
 const fileOf = (text: string): FileWrite => ({ content: new TextEncoder().encode(text), ...FILE });
 
 const assertNotForeign = async (host: Host, params: Wanted): Promise<void> =>
-  refuseForeign(sourcesPath(params), await textOf(host, sourcesPath(params)), params);
+  refuseForeign(aptSourcesPath(params), await textOf(host, aptSourcesPath(params)), params);
 
 async function write(host: Host, params: Wanted): Promise<void> {
   await assertNotForeign(host, params);
@@ -141,7 +139,7 @@ async function write(host: Host, params: Wanted): Promise<void> {
     const what = `the key of the repository ${params.name} expired on ${expired}, so apt no longer trusts it.`;
     throw new ResourceError('key_expired', what, { hint: 'Update the key in the site.' });
   }
-  await needFolder(host, sourcesPath(params));
+  await needFolder(host, aptSourcesPath(params));
   await testRepository(host, params);
   await installChecked(host, params);
 }
@@ -152,10 +150,10 @@ async function write(host: Host, params: Wanted): Promise<void> {
  */
 async function installChecked(host: Host, params: Wanted): Promise<void> {
   const couldRead = await canReadSources(host);
-  const before = await capturePaths(host, pathsOf(params));
+  const before = await capturePaths(host, aptPaths(params));
   await install(host, params);
   if (!couldRead || (await canReadSources(host))) return;
-  const own = sourcesPath(params);
+  const own = aptSourcesPath(params);
   const error = await sourceConflictError(host, { name: params.name, uris: params.uris, own });
   await restorePaths(host, before);
   throw error;
@@ -164,9 +162,9 @@ async function installChecked(host: Host, params: Wanted): Promise<void> {
 async function install(host: Host, params: Wanted): Promise<void> {
   if (params.key !== undefined) {
     if ((await host.stat(KEYRINGS)) === undefined) await host.makeDirectory(KEYRINGS, DIRECTORY);
-    await host.writeFile(keyPath(params), fileOf(keyText(params.key)));
+    await host.writeFile(aptKeyPath(params), fileOf(keyText(params.key)));
   }
-  await host.writeFile(sourcesPath(params), fileOf(sourcesOf(params, signedBy(params))));
+  await host.writeFile(aptSourcesPath(params), fileOf(sourcesOf(params, signedBy(params))));
 }
 
 /** Has apt read the repository in isolation before it is installed. */
@@ -186,14 +184,8 @@ async function clearTrial(host: Host, params: Wanted): Promise<void> {
     if ((await host.stat(path)) !== undefined) await host.removeEntry(path);
 }
 
-const pathsOf = (params: Wanted): readonly string[] => [
-  sourcesPath(params),
-  ...(params.key === undefined ? [] : [keyPath(params)]),
-];
-
 /** Manages apt repositories. Each is tested in isolation before it is installed. */
 export const aptRepositoryProvider: Provider<AptRepositoryParams, AptRepositoryState> = {
-  managedPaths: pathsOf,
   simulates: true,
   textProperties: ['sources'],
   warnings: ({ key }, state) =>
@@ -205,9 +197,9 @@ export const aptRepositoryProvider: Provider<AptRepositoryParams, AptRepositoryS
   async write(host, changes) {
     for (const { params } of changes) await write(host, await withBaseArchitectures(host, params));
   },
-  ...filePriors<AptRepositoryParams>(pathsOf),
+  ...filePriors<AptRepositoryParams>(aptPaths),
   async remove(host, params) {
     await clearTrial(host, params);
-    for (const path of pathsOf(params)) if ((await host.stat(path))?.type === 'file') await host.removeEntry(path);
+    for (const path of aptPaths(params)) if ((await host.stat(path))?.type === 'file') await host.removeEntry(path);
   },
 };

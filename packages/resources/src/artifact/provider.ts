@@ -287,7 +287,7 @@ export const artifactProvider: Provider<ArtifactParams, ArtifactState> = {
   },
   neededBy: (host, removed, withData) =>
     Promise.all(removed.map((params, i) => (withData?.[i] ? undefined : reasonToKeepAny(host, params)))),
-  footprint: ({ path }) => ({ paths: [path], trees: [path] }),
+  footprint: ({ path }) => ({ trees: [path] }),
   remove,
   capture,
   unsaved: async (host, { params, state, going }) =>

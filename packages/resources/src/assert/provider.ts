@@ -72,7 +72,7 @@ export const assertProvider: Provider<AssertParams, AssertState> = {
   async write() {},
   action: 'run',
   warnings: ({ warning }) => (warning === undefined ? [] : [withDefaultCode('resource_warning', warning)]),
-  footprint: () => ({ paths: [] }),
+  footprint: () => ({}),
   leavesNothing: true,
   async remove() {},
 };

@@ -235,7 +235,7 @@ export const authorizedKeyProvider: Provider<AuthorizedKeyParams, AuthorizedKeyS
     await refuseKeysElsewhere(host, params);
   },
   // The path depends on the account, so `foresee` checks it.
-  footprint: () => ({ paths: [] }),
+  footprint: () => ({}),
   remove: (host, params) => setLine(host, params, undefined),
   // Capture only the line. Restoring the whole file could bring back a key that the user has since removed.
   async capture(host, params) {

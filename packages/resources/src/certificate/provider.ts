@@ -284,7 +284,7 @@ export const certificateProvider: Provider<CertificateParams, CertificateState> 
   async write(host, changes) {
     for (const change of changes) await write(host, change);
   },
-  footprint: ({ path, keyPath }) => ({ paths: [path, keyPath] }),
+  footprint: () => ({}),
   capture,
   restore,
   async remove(host, { path, keyPath }) {

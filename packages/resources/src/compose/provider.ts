@@ -96,7 +96,7 @@ export const composeProvider: Provider<ComposeParams, ComposeState> = {
     }
   },
   warnings: (_, state) => state?.warnings ?? [],
-  footprint: () => ({ paths: [] }),
+  footprint: () => ({}),
   remove: down,
   async capture(host, { name }) {
     const exists = (await hasDocker(host)) && (await containersOf(host, name)).length > 0;

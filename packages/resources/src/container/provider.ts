@@ -200,7 +200,6 @@ async function anonymousVolumeWarnings(
 
 /** Manages a container as a systemd unit, together with its image and environment file. */
 export const containerProvider: Provider<ContainerParams, ContainerState> = {
-  managedPaths: (params) => [`/etc/systemd/system/${params.name}.service`, environmentPath(params)],
   textProperties: ['unit'],
   want,
   read: readAll,

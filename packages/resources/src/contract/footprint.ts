@@ -1,7 +1,7 @@
 /** The parts of the file system that a resource changes. A plan uses them to predict failures. */
 export interface Footprint {
-  /** Paths that it writes or removes. */
-  readonly paths: readonly string[];
+  /** Paths that it writes or removes. By default, those that its kind declares. */
+  readonly paths?: readonly string[];
   /** Directories in which it may create anything. */
   readonly trees?: readonly string[];
   /** True if it doesn't need the parent directories of `paths` to exist. */

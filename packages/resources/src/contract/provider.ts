@@ -95,9 +95,9 @@ export interface Provider<Params, State extends object> {
    * that are declared earlier, by path. Must not change anything.
    */
   foresee?(host: Host, change: Write<Params, State>, folders: ReadonlyMap<string, DeclaredFolder>): Promise<void>;
-  /** Returns the paths that it changes. If omitted, a plan assumes that a write may create anything. */
+  /** Describes what a write needs and creates. If omitted, a plan assumes that a write may create anything. */
   footprint?(params: Params): Footprint;
-  /** Returns the files that it owns, if `footprint` does not list exactly those. */
+  /** @deprecated Declare `paths` in `defineKind`, which also protects them from deletion. */
   managedPaths?(params: Params): readonly string[];
   /** Returns the directory that this resource declares, for later resources inside it. */
   folder?(params: Params): DeclaredFolder;

@@ -3,6 +3,7 @@ import { ResourceError } from '../contract/error.ts';
 import type { Host } from '../contract/host.ts';
 import { readAccounts } from '../host/accounts.ts';
 import { isRhel } from '../host/family.ts';
+import { cronPath } from '../host/locations.ts';
 import { ownFile } from '../host/own-file.ts';
 import { findDaemonProblem } from './daemon.ts';
 import type { CronParams } from './resource.ts';
@@ -48,8 +49,6 @@ async function refuseUnknownUser(host: Host, { name, user }: CronParams): Promis
 /** Every cron daemon that reads /etc/cron.d provides this program. */
 const CRONTAB = '/usr/bin/crontab';
 
-const pathOf = ({ name }: CronParams): string => `/etc/cron.d/${name}`;
-
 async function findProblems(host: Host, params: CronParams): Promise<readonly DiagnosticText[]> {
   if ((await host.stat(CRONTAB)) === undefined)
     return [
@@ -60,7 +59,7 @@ async function findProblems(host: Host, params: CronParams): Promise<readonly Di
       ),
     ];
   // The user of a new job may be created by the same apply.
-  if (!(await userExists(host, params.user)) && (await host.stat(pathOf(params))) !== undefined)
+  if (!(await userExists(host, params.user)) && (await host.stat(cronPath(params))) !== undefined)
     return [
       diagnostic(
         'job_never_runs',
@@ -74,7 +73,7 @@ async function findProblems(host: Host, params: CronParams): Promise<readonly Di
 
 /** Manages one file in /etc/cron.d per command. */
 export const cronProvider = ownFile<CronParams>({
-  path: pathOf,
+  path: cronPath,
   content: contentOf,
   mode: 0o600,
   needs: { path: CRONTAB, packageName: 'cron' },

@@ -102,7 +102,7 @@ export const directoryProvider: Provider<DirectoryParams, DirectoryState> = {
   affects: setgidWarnings,
   foresee: (host, change, folders) =>
     precheckParentDirectory(host, change.params.path, ownershipAfter(change, DEFAULT_MODE), folders),
-  footprint: ({ path, parents = false }) => ({ paths: [path], createsParents: parents }),
+  footprint: ({ parents = false }) => ({ createsParents: parents }),
   folder: (params) => params,
   holdsData: true,
   unsaved: async (host, { params: { path }, going }) =>

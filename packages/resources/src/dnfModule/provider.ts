@@ -4,6 +4,7 @@ import type { Host } from '../contract/host.ts';
 import type { Observed, Provider, Write } from '../contract/provider.ts';
 import { runChecked } from '../host/checked.ts';
 import { requireRhel } from '../host/family.ts';
+import { dnfModulePath } from '../host/locations.ts';
 import { filePriors } from '../host/path-prior.ts';
 import { readEach } from '../host/read-each.ts';
 import { textOf } from '../host/regular-file.ts';
@@ -15,11 +16,9 @@ export type DnfModuleState = Pick<DnfModuleParams, 'stream'>;
 
 const TIMEOUT_MS = 600_000;
 
-const pathOf = ({ name }: DnfModuleParams): string => `/etc/dnf/modules.d/${name}.module`;
-
 async function read(host: Host, params: DnfModuleParams): Promise<Observed<DnfModuleState>> {
   await requireRhel(host, 'dnfModule');
-  const text = (await textOf(host, pathOf(params))) ?? '';
+  const text = (await textOf(host, dnfModulePath(params))) ?? '';
   if (/^state *= *disabled/m.test(text)) return { is: 'present', state: { stream: false } };
   const stream = /^state *= *enabled/m.test(text) ? /^stream *= *(\S+)/m.exec(text)?.[1] : undefined;
   return stream === undefined ? { is: 'absent' } : { is: 'present', state: { stream } };
@@ -61,8 +60,7 @@ export const dnfModuleProvider: Provider<DnfModuleParams, DnfModuleState> = {
       ),
     ),
   async remove(host, params) {
-    await dropFile(host, pathOf(params));
+    await dropFile(host, dnfModulePath(params));
   },
-  managedPaths: (params) => [pathOf(params)],
-  ...filePriors<DnfModuleParams>((params) => [pathOf(params)]),
+  ...filePriors<DnfModuleParams>((params) => [dnfModulePath(params)]),
 };

@@ -5,6 +5,7 @@ import type { Host } from '../contract/host.ts';
 import type { Observed, Provider } from '../contract/provider.ts';
 import { runChecked } from '../host/checked.ts';
 import { requireRhel } from '../host/family.ts';
+import { DNF_REPOSITORIES, dnfKeyPath, dnfPaths, dnfSettingsPath } from '../host/locations.ts';
 import { capturePaths, filePriors, restorePaths } from '../host/path-prior.ts';
 import { readEach } from '../host/read-each.ts';
 import { lookAtFile, textOf } from '../host/regular-file.ts';
@@ -17,19 +18,14 @@ export interface DnfRepositoryState {
   readonly key: string | null;
 }
 
-const DIRECTORY = '/etc/yum.repos.d';
 const HEADER = '# Written by Rolecall.\n';
 const FETCH_TIMEOUT_MS = 600_000;
-
-const settingsPath = ({ name }: Params): string => `${DIRECTORY}/${name}.repo`;
-const keyPath = ({ name }: Params): string => `/etc/pki/rpm-gpg/rolecall-${name}.asc`;
-const pathsOf = (params: Params): readonly string[] => [settingsPath(params), keyPath(params)];
 
 const hashOf = (key: string | undefined): string | null =>
   key === undefined ? null : createHash('sha256').update(key.trim()).digest('hex').slice(0, 16);
 
 function settingsOf(params: Params): string {
-  const { name, urls, metalink, mirrorlist, keyFile = keyPath(params), trusted, priority } = params;
+  const { name, urls, metalink, mirrorlist, keyFile = dnfKeyPath(params), trusted, priority } = params;
   const options = {
     ...{ name, baseurl: urls?.join(' '), metalink, mirrorlist, enabled: 1, priority },
     gpgcheck: trusted ? 0 : 1,
@@ -46,20 +42,20 @@ function settingsOf(params: Params): string {
 
 async function read(host: Host, params: Params): Promise<Observed<DnfRepositoryState>> {
   await requireRhel(host, 'dnfRepository');
-  const file = await lookAtFile(host, settingsPath(params));
+  const file = await lookAtFile(host, dnfSettingsPath(params));
   if (file.is !== 'file') return file;
-  const key = hashOf(await textOf(host, keyPath(params)));
+  const key = hashOf(await textOf(host, dnfKeyPath(params)));
   return { is: 'present', state: { settings: new TextDecoder().decode(file.bytes), key } };
 }
 
 /** dnf uses the first definition of an ID, and only warns about the others. */
 async function rejectConflicts(host: Host, params: Params): Promise<void> {
-  for (const file of (await host.list(DIRECTORY)).filter((name) => name.endsWith('.repo'))) {
-    const path = `${DIRECTORY}/${file}`;
+  for (const file of (await host.list(DNF_REPOSITORIES)).filter((name) => name.endsWith('.repo'))) {
+    const path = `${DNF_REPOSITORIES}/${file}`;
     const found = await lookAtFile(host, path);
     const text = found.is === 'file' ? new TextDecoder().decode(found.bytes) : '';
     const definesId = text.split('\n').some((line) => line.trim() === `[${params.name}]`);
-    if (path === settingsPath(params) ? text.startsWith(HEADER) : !definesId) continue;
+    if (path === dnfSettingsPath(params) ? text.startsWith(HEADER) : !definesId) continue;
     throw new ResourceError(
       'repository_exists',
       `the repository ${params.name} conflicts with ${path}, which Rolecall did not write.`,
@@ -77,11 +73,11 @@ async function write(host: Host, params: Params): Promise<void> {
     const hint = 'Declare the resource that creates it before the repository.';
     throw new ResourceError('no_key', `the key file of the repository ${name} does not exist: ${keyFile}.`, { hint });
   }
-  const snapshot = await capturePaths(host, pathsOf(params));
+  const snapshot = await capturePaths(host, dnfPaths(params));
   try {
-    if (key === undefined) await dropFile(host, keyPath(params));
-    else await putText(host, keyPath(params), `${key.trim()}\n`);
-    await putText(host, settingsPath(params), settingsOf(params));
+    if (key === undefined) await dropFile(host, dnfKeyPath(params));
+    else await putText(host, dnfKeyPath(params), `${key.trim()}\n`);
+    await putText(host, dnfSettingsPath(params), settingsOf(params));
     const command = {
       argv: ['dnf', '--assumeyes', '--refresh', `--repo=${name}`, 'makecache'],
       timeoutMs: FETCH_TIMEOUT_MS,
@@ -110,11 +106,10 @@ export const dnfRepositoryProvider: Provider<Params, DnfRepositoryState> = {
     for (const { params } of changes) await write(host, params);
   },
   async remove(host, params) {
-    for (const path of pathsOf(params)) await dropFile(host, path);
+    for (const path of dnfPaths(params)) await dropFile(host, path);
   },
   affects: async (_host, { params, going }) => (going && params.key !== undefined ? [KEY_STAYS] : []),
   warningsAboutEdit: (before, { key }) =>
     before.key === undefined || hashOf(before.key) === hashOf(key) ? [] : [KEY_STAYS],
-  managedPaths: pathsOf,
-  ...filePriors(pathsOf),
+  ...filePriors(dnfPaths),
 };

@@ -136,7 +136,7 @@ export const exclusiveProvider: Provider<Params, State> = {
   // A plan hides text differences without --diff.
   warnings: (_, state) =>
     state === undefined ? [] : pathsIn(state).map((path) => diagnostic('undeclared_file_removed', `removes ${path}`)),
-  footprint: () => ({ paths: [] }),
+  footprint: () => ({}),
   async write(host, changes) {
     // A file that has appeared since the read is not in the snapshot, so it must stay.
     for (const { params, found } of changes) {

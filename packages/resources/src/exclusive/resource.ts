@@ -43,7 +43,7 @@ export const exclusive = defineKind({
     'It fails without removing anything if it finds more than 100 files or 8 MiB, a device, socket or pipe, a file with an ACL, or a file below another mount point.',
     'A rollback restores content, owners, modes and link targets, but not times. It warns about lost hard links and extended attributes, such as capabilities.',
     'If a file is written after it was quarantined, it stays, and the resource fails.',
-    'Files of other roles are kept if those roles are applied to the host, or are part of the same plan.',
+    'Files of other roles are kept if those roles are applied to the host, or are part of the same plan. So is a file that a resource needs, such as a volume or an environment file.',
     'Files that a `command`, an Ansible module or an installation script creates are not declared. List them in `except`.',
     'If a file has appeared since the plan, it fails without removing anything.',
     'An automatic apply is refused if it would remove a file, and a role with `repairsDrift` cannot declare this kind.',

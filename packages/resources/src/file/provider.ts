@@ -274,7 +274,7 @@ export const fileProvider: Provider<FileParams, FileState> = {
     ...(await setgidWarnings(host, planned)),
     ...(await cloudInitWarnings(host, planned)),
   ],
-  footprint: ({ path }) => ({ paths: [path] }),
+  footprint: () => ({}),
   async foresee(host, change, folders) {
     await precheckParentDirectory(host, change.params.path, ownershipAfter(change), folders);
     if (isInParts(change.params)) await mergedContent(host, change, ownershipAfter(change));

@@ -235,7 +235,6 @@ async function restore(host: Host, params: FirewallParams, prior: Prior): Promis
  * to be reachable.
  */
 export const firewallProvider: Provider<FirewallParams, FirewallState> = {
-  managedPaths: ({ name }) => [rulesPath(name), unitPath(name), wantsPath(name), dropInPath(name)],
   textProperties: ['rules'],
   want: (params) => ({
     rules: rulesetOf(params, undefined),

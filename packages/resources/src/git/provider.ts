@@ -133,7 +133,7 @@ export const gitProvider: Provider<GitParams, GitState> = {
   async foresee(host, { params, found }) {
     if (found.is === 'present' && ![null, params.ref].includes(found.state.ref)) await refuseLocalWork(host, params);
   },
-  footprint: ({ path }) => ({ paths: [path], trees: [path], needs: { path: '/usr/bin/git', packageName: 'git' } }),
+  footprint: ({ path }) => ({ trees: [path], needs: { path: '/usr/bin/git', packageName: 'git' } }),
   // The controller counts every warning of this kind as drift.
   warnings: ({ path }, state) =>
     state?.edited.length ? [diagnostic('checkout_edited', `${path} has edited files: ${listOf(state.edited)}`)] : [],

@@ -66,7 +66,7 @@ export const groupProvider: Provider<GroupParams, GroupState> = {
       : [];
   },
   together: true,
-  footprint: () => ({ paths: ['/etc/group', '/etc/gshadow'] }),
+  footprint: () => ({}),
   holdsData: true,
   remove,
   capture,

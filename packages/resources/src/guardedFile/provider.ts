@@ -88,7 +88,7 @@ export const guardedFileProvider: Provider<GuardedFileParams, GuardedFileState> 
     for (const { params } of changes) await write(host, params);
   },
   remove,
-  footprint: ({ path }) => ({ paths: [path], trees: ['/'] }),
+  footprint: () => ({ trees: ['/'] }),
   foresee: (host, { params }) => requireRootOwnedPath(host, params.path),
   // Capturing `proven` lets an agent that restarts after a power loss see that the restore is unfinished.
   capture: async (host, { path }) => ({

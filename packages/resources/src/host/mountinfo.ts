@@ -17,3 +17,16 @@ export const parseMountinfo = (mountinfo: string): readonly Place[] =>
       ? []
       : [{ device, root: unescapeOctal(root), path: unescapeOctal(path) }];
   });
+
+export const join = (directory: string, rest: string): string => `${directory === '/' ? '' : directory}${rest}` || '/';
+
+/** Resolves a path to its device and its location on that device, using the innermost and most recent mount. */
+export function placeOf(places: readonly Place[], path: string): Omit<Place, 'path'> | undefined {
+  let best: Place | undefined;
+  for (const place of places) {
+    const containsPath = path === place.path || path.startsWith(place.path === '/' ? '/' : `${place.path}/`);
+    if (containsPath && place.path.length >= (best?.path.length ?? 0)) best = place;
+  }
+  if (best === undefined) return undefined;
+  return { device: best.device, root: join(best.root, path.slice(best.path === '/' ? 0 : best.path.length)) };
+}

@@ -69,7 +69,7 @@ export const ownFile = <Params>(kind: OwnFile<Params>): Provider<Params, OwnFile
     const isInstalled = kind.needs === undefined || (await host.stat(kind.needs.path)) !== undefined;
     return isNew && isInstalled ? ((await kind.problems?.(host, params)) ?? []) : [];
   },
-  footprint: (params) => ({ paths: [kind.path(params)], needs: kind.needs }),
+  footprint: () => ({ needs: kind.needs }),
   async write(host, changes) {
     for (const { params } of changes) {
       await kind.refuse?.(host, params);

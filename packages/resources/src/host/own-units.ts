@@ -1,14 +1,12 @@
 import { ResourceError } from '../contract/error.ts';
 import type { Host } from '../contract/host.ts';
 import { runChecked, runInTurn } from './checked.ts';
+import { unitPath } from './locations.ts';
 import { lookAtFile } from './regular-file.ts';
 import { showUnits, type UnitProperties } from './systemctl.ts';
 
-const UNIT_DIR = '/etc/systemd/system';
 const ATTRIBUTES = { owner: 'root', group: 'root', mode: 0o644 };
 const TIMEOUT_MS = 120_000;
-
-export const unitPath = (name: string): string => `${UNIT_DIR}/${name}`;
 
 /**
  * Returns the content of one of our unit files, or undefined if it does not exist. Throws if something else is at its

@@ -1,6 +1,7 @@
 import type { Host } from '../contract/host.ts';
 import type { Observed, Provider } from '../contract/provider.ts';
 import { runChecked } from '../host/checked.ts';
+import { HOSTNAME } from '../host/locations.ts';
 import { capturePaths, restorePaths } from '../host/path-prior.ts';
 import { readEach } from '../host/read-each.ts';
 import { lookAtFile, putFile, textOf } from '../host/regular-file.ts';
@@ -13,7 +14,6 @@ export interface HostnameState {
   readonly live: string;
 }
 
-const FILE = '/etc/hostname';
 const LIVE = '/proc/sys/kernel/hostname';
 
 const liveName = async (host: Host): Promise<string> => ((await textOf(host, LIVE)) ?? '').trim();
@@ -26,7 +26,7 @@ const parseHostname = (text: string): string | null =>
     .find((line) => line !== '' && !line.startsWith('#')) ?? null;
 
 async function read(host: Host): Promise<Observed<HostnameState>> {
-  const found = await lookAtFile(host, FILE);
+  const found = await lookAtFile(host, HOSTNAME);
   if (found.is === 'unknown') return found;
   const file = found.is === 'absent' ? null : parseHostname(new TextDecoder().decode(found.bytes));
   return { is: 'present', state: { file, live: await liveName(host) } };
@@ -45,16 +45,16 @@ export const hostnameProvider: Provider<HostnameParams, HostnameState> = {
     for (const { params, found } of changes) {
       if (found.is === 'absent' || found.state.file !== params.name) {
         const content = new TextEncoder().encode(`${params.name}\n`);
-        await putFile(host, FILE, { content, owner: 'root', group: 'root', mode: 0o644 });
+        await putFile(host, HOSTNAME, { content, owner: 'root', group: 'root', mode: 0o644 });
       }
       await setLive(host, params.name);
     }
   },
-  footprint: () => ({ paths: [FILE] }),
+  footprint: () => ({}),
   holdsData: true,
   alwaysExists: true,
   remove: async () => {},
-  capture: async (host) => ({ paths: await capturePaths(host, [FILE]), state: { live: await liveName(host) } }),
+  capture: async (host) => ({ paths: await capturePaths(host, [HOSTNAME]), state: { live: await liveName(host) } }),
   async restore(host, _params, { paths = {}, state = {} }) {
     await restorePaths(host, paths);
     if (typeof state.live === 'string' && state.live !== '') await setLive(host, state.live);

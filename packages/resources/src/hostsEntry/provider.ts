@@ -3,6 +3,7 @@ import type { DiagnosticText } from '@rolecall/protocol/diagnostic';
 import { ResourceError } from '../contract/error.ts';
 import type { FileWrite, Host } from '../contract/host.ts';
 import type { Observed, Provider } from '../contract/provider.ts';
+import { HOSTS } from '../host/locations.ts';
 import { decodeLossless, encodeLossless } from '../host/lossless-text.ts';
 import { capturePaths, restorePaths } from '../host/path-prior.ts';
 import { readTogether } from '../host/read-each.ts';
@@ -17,7 +18,6 @@ export interface HostsEntryState extends HostsMapping {
   readonly warnings?: readonly DiagnosticText[];
 }
 
-const HOSTS = '/etc/hosts';
 const DEFAULT_ATTRIBUTES = { owner: 'root', group: 'root', mode: 0o644 };
 
 const desiredState = ({ address, aliases }: HostsEntryParams): HostsMapping => ({
@@ -108,7 +108,7 @@ export const hostsEntryProvider: Provider<HostsEntryParams, HostsEntryState> = {
   // An entry that doesn't exist yet has no state to carry its warnings.
   affects: async (host, { state, going, back }) =>
     state === undefined && !going && back === undefined ? lookupWarnings(host) : [],
-  footprint: () => ({ paths: [HOSTS] }),
+  footprint: () => ({}),
   gone: ({ addresses }) => addresses.length === 0,
   remove: (host, params) => change(host, namesOf(params), (text) => removeName(text, params.name)),
   async capture(host) {

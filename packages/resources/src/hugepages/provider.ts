@@ -2,6 +2,7 @@ import type { Host } from '../contract/host.ts';
 import type { Observed, Provider } from '../contract/provider.ts';
 import { runChecked } from '../host/checked.ts';
 import { isSettable, NO_EFFECT } from '../host/kernel.ts';
+import { HUGEPAGES } from '../host/locations.ts';
 import { capturePaths, restorePaths } from '../host/path-prior.ts';
 import { readEach } from '../host/read-each.ts';
 import { lookAtFile, textOf } from '../host/regular-file.ts';
@@ -16,7 +17,6 @@ export interface HugepagesState {
   readonly defrag?: string | null;
 }
 
-const FILE = '/etc/tmpfiles.d/rolecall-hugepages.conf';
 const SYSFS_DIR = '/sys/kernel/mm/transparent_hugepage';
 const TIMEOUT_MS = 60_000;
 
@@ -45,7 +45,7 @@ async function liveValue(host: Host, name: Setting, wanted: string): Promise<str
 
 async function read(host: Host, params: HugepagesParams): Promise<Observed<HugepagesState>> {
   const { enabled, defrag } = params;
-  const found = await lookAtFile(host, FILE);
+  const found = await lookAtFile(host, HUGEPAGES);
   if (found.is !== 'file') return found;
   const state = {
     file: new TextDecoder().decode(found.bytes),
@@ -56,13 +56,13 @@ async function read(host: Host, params: HugepagesParams): Promise<Observed<Hugep
 }
 
 async function write(host: Host, params: HugepagesParams): Promise<void> {
-  await putText(host, FILE, contentOf(params));
+  await putText(host, HUGEPAGES, contentOf(params));
   const settable = await isSettable(host, `${SYSFS_DIR}/enabled`);
   if (!settable) return;
   await runChecked(
     host,
     'failed to set transparent huge pages',
-    { argv: ['systemd-tmpfiles', '--create', FILE], timeoutMs: TIMEOUT_MS },
+    { argv: ['systemd-tmpfiles', '--create', HUGEPAGES], timeoutMs: TIMEOUT_MS },
     'Check that the kernel supports transparent huge pages.',
   );
 }
@@ -74,7 +74,6 @@ async function setLive(host: Host, name: Setting, value: string): Promise<void> 
 
 /** Manages transparent huge pages, both in the running kernel and in a file for the next boot. */
 export const hugepagesProvider: Provider<HugepagesParams, HugepagesState> = {
-  managedPaths: () => [FILE],
   textProperties: ['file'],
   want: (params) => ({
     file: contentOf(params),
@@ -86,7 +85,7 @@ export const hugepagesProvider: Provider<HugepagesParams, HugepagesState> = {
     for (const { params } of changes) await write(host, params);
   },
   async remove(host) {
-    await dropFile(host, FILE);
+    await dropFile(host, HUGEPAGES);
   },
   async affects(host, { params, going, back }) {
     if (going || back !== undefined || (await isSettable(host, `${SYSFS_DIR}/enabled`))) return [];
@@ -102,7 +101,7 @@ export const hugepagesProvider: Provider<HugepagesParams, HugepagesState> = {
       const value = await kernelValue(host, name);
       if (typeof value === 'string') state[name] = value;
     }
-    return { paths: await capturePaths(host, [FILE]), state };
+    return { paths: await capturePaths(host, [HUGEPAGES]), state };
   },
   async restore(host, _params, { paths = {}, state = {} }) {
     await restorePaths(host, paths);

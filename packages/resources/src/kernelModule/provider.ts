@@ -139,7 +139,6 @@ async function affects(
 
 /** Loads or blacklists kernel modules, both in the running kernel and in files for the next boot. */
 export const kernelModuleProvider: Provider<KernelModuleParams, KernelModuleState> = {
-  managedPaths: (params) => [loadPath(params), optionsPath(params)],
   textProperties: ['options'],
   want: (params) => ({ load: loadText(params), options: optionsText(params), loaded: !params.blacklist }),
   read: (host, wanted) => readEach(wanted, (params) => read(host, params)),

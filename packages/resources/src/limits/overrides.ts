@@ -1,9 +1,8 @@
 import { type DiagnosticText, diagnostic } from '@rolecall/protocol/diagnostic';
 import type { Host } from '../contract/host.ts';
+import { LIMITS_DIRECTORY } from '../host/locations.ts';
 import { textOf } from '../host/regular-file.ts';
 import type { LimitsParams } from './resource.ts';
-
-export const LIMITS_DIRECTORY = '/etc/security/limits.d';
 
 /** Returns the declared limits that a file sets to another value for the same domain. */
 function overriddenIn(text: string, params: LimitsParams): readonly string[] {

@@ -51,7 +51,7 @@ export const linkProvider: Provider<LinkParams, LinkState> = {
     }
   },
   affects: durabilityWarnings,
-  footprint: ({ path }) => ({ paths: [path], trees: [path] }),
+  footprint: ({ path }) => ({ trees: [path] }),
   ...filePriors<LinkParams>(({ path }) => [path]),
   async checkRestore(host, params, { paths }) {
     const previous = paths?.[params.path];

@@ -60,7 +60,7 @@ export const liveSettingsProvider: Provider<LiveSettingsParams, LiveSettingsStat
   findings: ({ problems }) => problems,
   async write() {},
   action: 'run',
-  footprint: () => ({ paths: [] }),
+  footprint: () => ({}),
   leavesNothing: true,
   async remove() {},
 };

@@ -5,6 +5,7 @@ import { byLine } from '../file/formats/by-line.ts';
 import { equals } from '../file/formats/equals.ts';
 import { lastLines, runChecked, succeeded } from '../host/checked.ts';
 import { isRhel } from '../host/family.ts';
+import { LOCALE_DEFAULTS, LOCALE_LIST, SYSTEMD_LOCALE } from '../host/locations.ts';
 import { encodeLossless } from '../host/lossless-text.ts';
 import { capturePaths, restorePaths } from '../host/path-prior.ts';
 import { readTogether } from '../host/read-each.ts';
@@ -24,10 +25,6 @@ export interface LocaleState {
   readonly lang?: string | null;
 }
 
-const LIST = '/etc/locale.gen';
-const DEFAULTS = '/etc/default/locale';
-/** Since Debian 13, /etc/default/locale is a symlink to this file. */
-const SYSTEMD_DEFAULTS = '/etc/locale.conf';
 /** Each locale takes seconds to generate, so many locales on a slow machine take minutes. */
 const GENERATE_MS = 20 * 60_000;
 
@@ -63,9 +60,9 @@ async function generated(host: Host): Promise<ReadonlySet<string>> {
 }
 
 async function defaultsPath(host: Host): Promise<string> {
-  if (await isRhel(host)) return SYSTEMD_DEFAULTS;
-  const { target } = (await host.stat(DEFAULTS)) ?? {};
-  return target === '../locale.conf' || target === SYSTEMD_DEFAULTS ? SYSTEMD_DEFAULTS : DEFAULTS;
+  if (await isRhel(host)) return SYSTEMD_LOCALE;
+  const { target } = (await host.stat(LOCALE_DEFAULTS)) ?? {};
+  return target === '../locale.conf' || target === SYSTEMD_LOCALE ? SYSTEMD_LOCALE : LOCALE_DEFAULTS;
 }
 
 async function currentLang(host: Host): Promise<string | null> {
@@ -74,7 +71,7 @@ async function currentLang(host: Host): Promise<string | null> {
 }
 
 async function read(host: Host, wanted: readonly LocaleParams[]): Promise<readonly Observed<LocaleState>[]> {
-  const [list, available, lang] = [await textAt(host, LIST), await generated(host), await currentLang(host)];
+  const [list, available, lang] = [await textAt(host, LOCALE_LIST), await generated(host), await currentLang(host)];
   if (await isRhel(host)) {
     return wanted.map(({ name }) => ({
       is: 'present',
@@ -115,9 +112,9 @@ async function generate(host: Host, names: readonly string[]): Promise<void> {
 }
 
 async function requireList(host: Host): Promise<string> {
-  const list = await textAt(host, LIST);
+  const list = await textAt(host, LOCALE_LIST);
   if (list !== undefined) return list;
-  throw new ResourceError('no_locales', `cannot generate locales: ${LIST} does not exist.`, {
+  throw new ResourceError('no_locales', `cannot generate locales: ${LOCALE_LIST} does not exist.`, {
     hint: "Declare pkg('locales') before it.",
   });
 }
@@ -139,7 +136,7 @@ async function enableLocales(host: Host, all: readonly LocaleParams[]): Promise<
   const list = await requireList(host);
   await put(
     host,
-    LIST,
+    LOCALE_LIST,
     list,
     all.reduce((text, params) => withLine(text, params, true), list),
   );
@@ -164,18 +161,17 @@ async function write(host: Host, all: readonly LocaleParams[]): Promise<void> {
 
 async function remove(host: Host, params: LocaleParams): Promise<void> {
   const path = await defaultsPath(host);
-  const [list, defaults] = [await textAt(host, LIST), await textAt(host, path)];
+  const [list, defaults] = [await textAt(host, LOCALE_LIST), await textAt(host, path)];
   if (defaults !== undefined && variables.find(defaults, 'LANG') === params.name) {
     await put(host, path, defaults, variables.remove(defaults, ['LANG'], true));
   }
   if (list === undefined || !isListed(list, params)) return;
-  await put(host, LIST, list, withLine(list, params, false));
+  await put(host, LOCALE_LIST, list, withLine(list, params, false));
   await generate(host, [params.name]);
 }
 
 /** Manages locales through Debian's /etc/locale.gen. */
 export const localeProvider: Provider<LocaleParams, LocaleState> = {
-  managedPaths: () => [LIST, DEFAULTS, SYSTEMD_DEFAULTS],
   simulates: true,
   want: ({ name, default: isDefault }) => ({
     ...(name === BUILT_IN ? {} : { listed: true, generated: true }),
@@ -190,15 +186,15 @@ export const localeProvider: Provider<LocaleParams, LocaleState> = {
     ),
   footprint: ({ name }) =>
     name === BUILT_IN
-      ? { paths: [DEFAULTS] }
-      : { paths: [LIST], needs: { path: LIST, packageName: 'locales', onlyOnDebian: true } },
+      ? { paths: [LOCALE_DEFAULTS] }
+      : { paths: [LOCALE_LIST], needs: { path: LOCALE_LIST, packageName: 'locales', onlyOnDebian: true } },
   gone: ({ listed, generated: isGenerated, packaged }) =>
     packaged === undefined ? !listed && !isGenerated : !packaged.isDefault,
   remove,
-  capture: async (host) => ({ paths: await capturePaths(host, [LIST, await defaultsPath(host)]) }),
+  capture: async (host) => ({ paths: await capturePaths(host, [LOCALE_LIST, await defaultsPath(host)]) }),
   async restore(host, params, { paths = {} }) {
-    const before = await textAt(host, LIST);
+    const before = await textAt(host, LOCALE_LIST);
     await restorePaths(host, paths);
-    if ((await textAt(host, LIST)) !== before) await generate(host, [params.name]);
+    if ((await textAt(host, LOCALE_LIST)) !== before) await generate(host, [params.name]);
   },
 };

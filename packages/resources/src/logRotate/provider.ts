@@ -3,6 +3,7 @@ import { ResourceError } from '../contract/error.ts';
 import type { Host } from '../contract/host.ts';
 import type { Provider } from '../contract/provider.ts';
 import { JUDGE_WITH_GLOBAL } from '../generated/programs.ts';
+import { logRotatePath } from '../host/locations.ts';
 import { type OwnFileState, ownFile, requireValidator } from '../host/own-file.ts';
 import { modeText } from '../host/paths.ts';
 import { MAIN_CONFIG } from './config.ts';
@@ -43,22 +44,21 @@ const contentOf = (params: LogRotateParams): string =>
   ].join('\n');
 
 const PROGRAM = '/usr/sbin/logrotate';
-const pathOf = ({ name }: LogRotateParams): string => `/etc/logrotate.d/${name}`;
 
 const overrideWarnings = async (host: Host, params: LogRotateParams): Promise<readonly DiagnosticText[]> =>
-  (await findOverridden(host, pathOf(params), params.paths)).map((overlap) =>
+  (await findOverridden(host, logRotatePath(params), params.paths)).map((overlap) =>
     diagnostic('setting_not_in_effect', `${overlap} with \`ignoreduplicates\`, so these rules do not apply to it`),
   );
 
 const findProblems = async (host: Host, params: LogRotateParams): Promise<readonly DiagnosticText[]> => [
-  ...(await findDuplicates(host, pathOf(params), params.paths)).map((duplicate) =>
+  ...(await findDuplicates(host, logRotatePath(params), params.paths)).map((duplicate) =>
     diagnostic('log_rotated_twice', `${duplicate}, and logrotate fails if two files name the same log`),
   ),
   ...(await overrideWarnings(host, params)),
 ];
 
 async function refuseDuplicates(host: Host, params: LogRotateParams): Promise<void> {
-  const duplicates = await findDuplicates(host, pathOf(params), params.paths);
+  const duplicates = await findDuplicates(host, logRotatePath(params), params.paths);
   if (duplicates.length === 0) return;
   throw new ResourceError(
     'duplicate_log',
@@ -71,7 +71,7 @@ async function refuseDuplicates(host: Host, params: LogRotateParams): Promise<vo
 
 const validatedBy = (validate: readonly string[]) =>
   ownFile<LogRotateParams>({
-    path: pathOf,
+    path: logRotatePath,
     content: contentOf,
     mode: 0o644,
     validate,

@@ -4,8 +4,9 @@ import type { Host } from '../contract/host.ts';
 import type { Prior } from '../contract/prior.ts';
 import type { Observed, Provider } from '../contract/provider.ts';
 import { runChecked, succeeded } from '../host/checked.ts';
+import { unitPath } from '../host/locations.ts';
 import { requireRootOwnedPath } from '../host/own-path.ts';
-import { dropUnits, putUnit, systemctl, unitPath, unitsAt, unitTextAt } from '../host/own-units.ts';
+import { dropUnits, putUnit, systemctl, unitsAt, unitTextAt } from '../host/own-units.ts';
 import { capturePaths, restorePaths } from '../host/path-prior.ts';
 import { folderOf } from '../host/paths.ts';
 import { pendingSettings, recordPendingSettings } from '../host/pending-reboot.ts';
@@ -194,7 +195,6 @@ async function missingDirectories(host: Host, { path }: MountParams): Promise<re
 
 /** Manages each mount as an ordinary systemd mount unit. */
 export const mountProvider: Provider<MountParams, MountState> = {
-  managedPaths: (params) => [params.path, unitPath(unitOf(params))],
   textProperties: ['unit'],
   want: (params) => ({ unit: unitText(params), enabled: true, mounted: true, options: params.options }),
   read: (host, wanted) => readEach(wanted, (params) => read(host, params)),

@@ -54,7 +54,7 @@ export const mysqlDatabaseProvider: Provider<MysqlDatabaseParams, OnServer<Datab
       ? [diagnostic('tables_not_changed', 'existing tables keep their character set and collation')]
       : [];
   },
-  footprint: () => ({ paths: [] }),
+  footprint: () => ({}),
   remove: (host, params) =>
     runSql(host, `failed to drop ${params.name}`, params, `DROP DATABASE IF EXISTS ${identifier(params.name)};`),
   capture: async (host, params) => ({

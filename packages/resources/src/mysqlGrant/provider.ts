@@ -71,7 +71,7 @@ export const mysqlGrantProvider: Provider<MysqlGrantParams, OnServer<Grant>> = {
   async write(host, changes) {
     for (const { params } of changes) await setPrivileges(host, params, params.privileges);
   },
-  footprint: () => ({ paths: [] }),
+  footprint: () => ({}),
   remove: (host, params) => setPrivileges(host, params, []),
   capture: async (host, params) => ({
     state: { privileges: [...(requireReached(await read(host, params))?.privileges ?? [])] },

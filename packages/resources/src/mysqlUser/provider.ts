@@ -125,7 +125,7 @@ export const mysqlUserProvider: Provider<MysqlUserParams, MysqlUserState> = {
     blockedBy.map((other) =>
       diagnostic('account_shadowed', `the locked account ${other} matches first, and shuts its clients out`),
     ),
-  footprint: () => ({ paths: [] }),
+  footprint: () => ({}),
   gone: ({ locked }) => locked === true,
   remove: async (host, params) => change(host, params, await accountOf(host, params), undefined, true),
   // An account is never dropped, so a missing account is recorded like a locked one.

@@ -118,7 +118,7 @@ export const postgresDatabaseProvider: Provider<PostgresDatabaseParams, OnServer
   async foresee(_, { params, found }) {
     if (found.is === 'present') refuseUnsafeChange(params, found.state);
   },
-  footprint: () => ({ paths: [] }),
+  footprint: () => ({}),
   remove: (host, params) =>
     runSql(host, `failed to drop ${params.name}`, params, `DROP DATABASE IF EXISTS ${identifier(params.name)};`),
   capture: async (host, params) => ({ state: { owner: requireReached(await read(host, params))?.owner ?? null } }),

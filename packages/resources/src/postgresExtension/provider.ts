@@ -34,7 +34,7 @@ export const postgresExtensionProvider: Provider<PostgresExtensionParams, OnServ
   async write(host, changes) {
     for (const { params } of changes) await write(host, params);
   },
-  footprint: () => ({ paths: [] }),
+  footprint: () => ({}),
   async remove(host, params) {
     if (requireReached(await read(host, params)) === undefined) return;
     await runSql(host, `failed to drop ${params.name}`, params, `DROP EXTENSION ${identifier(params.name)};`);

@@ -40,7 +40,7 @@ export const postgresGrantProvider: Provider<PostgresGrantParams, OnServer<Grant
   async write(host, changes) {
     for (const { params } of changes) await execute(host, params, 'granting');
   },
-  footprint: () => ({ paths: [] }),
+  footprint: () => ({}),
   gone: ({ granted }) => granted === 0,
   remove: revoke,
   async capture(host, params) {

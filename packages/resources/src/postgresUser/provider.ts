@@ -96,7 +96,7 @@ export const postgresUserProvider: Provider<PostgresUserParams, PostgresUserStat
   async write(host, changes) {
     for (const { params } of changes) await write(host, params);
   },
-  footprint: () => ({ paths: [] }),
+  footprint: () => ({}),
   remove: (host, params) =>
     runSql(host, `failed to drop the user ${params.name}`, params, `DROP ROLE IF EXISTS ${identifier(params.name)};`),
   async capture(host, params) {

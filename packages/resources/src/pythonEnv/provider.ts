@@ -137,7 +137,7 @@ export const pythonEnvProvider: Provider<PythonEnvParams, PythonEnvState> = {
     for (const { params } of changes) warning = (await write(host, params)) ?? warning;
     return warning;
   },
-  footprint: ({ path }) => ({ paths: [path], trees: [path] }),
+  footprint: ({ path }) => ({ trees: [path] }),
   async remove(host, params) {
     if (await isEnvironment(host, params)) await removeTree(host, params.path);
     await removeCache(host, params);

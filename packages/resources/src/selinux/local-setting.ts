@@ -83,7 +83,7 @@ export function localSettingProvider<Params>(setting: LocalSetting<Params>): Pro
         ? [diagnostic('selinux_disabled', 'SELinux is disabled on this host, so this has no effect')]
         : (state?.warnings ?? []),
     ...(setting.affects && { affects: setting.affects }),
-    footprint: () => ({ paths: [] }),
+    footprint: () => ({}),
     capture: async (host, params) => ({ state: { value: (await stored(host, params)) ?? null } }),
     restore: (host, params, { state }) =>
       change(host, params, typeof state?.value === 'string' ? state.value : undefined),

@@ -1,6 +1,6 @@
 import { ResourceError } from '../contract/error.ts';
 import type { Host } from '../contract/host.ts';
-import { unitPath } from '../host/own-units.ts';
+import { unitPath } from '../host/locations.ts';
 import { unitName } from '../host/unit-name.ts';
 import type { ServiceParams } from './resource.ts';
 

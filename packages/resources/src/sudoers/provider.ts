@@ -2,6 +2,7 @@ import { type DiagnosticText, diagnostic } from '@rolecall/protocol/diagnostic';
 import type { Completed, Host } from '../contract/host.ts';
 import type { Provider } from '../contract/provider.ts';
 import { commandFailed, succeeded } from '../host/checked.ts';
+import { sudoersPath } from '../host/locations.ts';
 import { type OwnFileState, ownFile, requireValidator } from '../host/own-file.ts';
 import { capturePaths, restorePaths } from '../host/path-prior.ts';
 import { textOf } from '../host/regular-file.ts';
@@ -9,7 +10,6 @@ import type { SudoersParams } from './resource.ts';
 
 const VISUDO = '/usr/sbin/visudo';
 const SUDO_RS = '/usr/lib/cargo/bin/sudo';
-const pathOf = ({ name }: SudoersParams): string => `/etc/sudoers.d/${name}`;
 
 /** sudo-rs prefers its own file, if that exists. */
 const MAIN_FILES = { sudo: '/etc/sudoers', 'sudo-rs': '/etc/sudoers-rs' };
@@ -32,7 +32,7 @@ async function rejections(host: Host, path: string): Promise<readonly Diagnostic
 }
 
 async function findProblems(host: Host, params: SudoersParams): Promise<readonly DiagnosticText[]> {
-  const problems = [...(await rejections(host, pathOf(params)))];
+  const problems = [...(await rejections(host, sudoersPath(params)))];
   for (const [program, path] of Object.entries(MAIN_FILES)) {
     const text = await textOf(host, path);
     if (text !== undefined && !INCLUDES_DIRECTORY.test(text))
@@ -48,7 +48,7 @@ async function findProblems(host: Host, params: SudoersParams): Promise<readonly
 }
 
 const file = ownFile<SudoersParams>({
-  path: pathOf,
+  path: sudoersPath,
   content: ({ content }) => (content.endsWith('\n') ? content : `${content}\n`),
   mode: 0o440,
   validate: ['visudo', '-c', '-f', '{}'],
@@ -88,7 +88,7 @@ export const sudoersProvider: Provider<SudoersParams, OwnFileState> = {
   ...file,
   async write(host, changes) {
     for (const change of changes) {
-      const before = await capturePaths(host, [pathOf(change.params)]);
+      const before = await capturePaths(host, [sudoersPath(change.params)]);
       await file.write(host, [change]);
       const isInPlace = await checkWithOtherRules(host, change.params, () => restorePaths(host, before));
       if (!isInPlace) await file.write(host, [change]);

@@ -1,6 +1,6 @@
 import { type DiagnosticText, diagnostic } from '@rolecall/protocol/diagnostic';
 import type { Host } from '../contract/host.ts';
-import { unitPath } from '../host/own-units.ts';
+import { unitPath } from '../host/locations.ts';
 import { textOf } from '../host/regular-file.ts';
 import { deviceOf, sourceInUnit, unescapeOctal } from '../mount/mounted.ts';
 import type { SwapParams } from './resource.ts';

@@ -4,7 +4,8 @@ import type { Host } from '../contract/host.ts';
 import type { Prior } from '../contract/prior.ts';
 import type { Observed, Provider } from '../contract/provider.ts';
 import { NO_EFFECT, ownsKernel } from '../host/kernel.ts';
-import { dropUnits, putUnit, systemctl, unitPath, unitsAt } from '../host/own-units.ts';
+import { unitPath } from '../host/locations.ts';
+import { dropUnits, putUnit, systemctl, unitsAt } from '../host/own-units.ts';
 import { capturePaths, restorePaths } from '../host/path-prior.ts';
 import { readEach } from '../host/read-each.ts';
 import { lookAtFile } from '../host/regular-file.ts';
@@ -148,7 +149,6 @@ async function remove(host: Host, params: SwapParams): Promise<void> {
 
 /** Manages swap through a systemd unit, or disables it by masking the unit. */
 export const swapProvider: Provider<SwapParams, SwapState> = {
-  managedPaths: (params) => [params.path, unitPath(unitOf(params))],
   textProperties: ['unit'],
   want,
   read: (host, wanted) => readEach(wanted, (params) => read(host, params)),

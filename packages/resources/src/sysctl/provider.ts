@@ -125,7 +125,6 @@ async function affects(host: Host, { params, state, going, back }: PlannedWrite<
 
 /** Manages kernel parameters, both in the running kernel and in one file each. */
 export const sysctlProvider: Provider<SysctlParams, SysctlState> = {
-  managedPaths: (params) => [settingPath(params), overridePath(params), modulePath(params)],
   simulates: true,
   textProperties: ['file', 'module'],
   want(params) {

@@ -3,7 +3,8 @@ import { ResourceError } from '../contract/error.ts';
 import type { Host } from '../contract/host.ts';
 import type { Observed, Provider } from '../contract/provider.ts';
 import { lastLines, succeeded } from '../host/checked.ts';
-import { dropUnits, putUnit, systemctl, systemctlInTurn, unitPath, unitsAt, unitTextAt } from '../host/own-units.ts';
+import { timerPaths, unitPath } from '../host/locations.ts';
+import { dropUnits, putUnit, systemctl, systemctlInTurn, unitsAt, unitTextAt } from '../host/own-units.ts';
 import { capturePaths, restorePaths } from '../host/path-prior.ts';
 import { readEach, readTogether } from '../host/read-each.ts';
 import { dropFile } from '../host/system-file.ts';
@@ -109,8 +110,6 @@ async function clearLastRun(host: Host, params: TimerParams): Promise<void> {
     await control(host, params, 'reset-failed', service);
 }
 
-const pathsOf = (params: TimerParams): readonly string[] => Object.values(unitsOf(params)).map(unitPath);
-
 /** Manages timers as a pair of units. A job in progress is never interrupted. */
 export const timerProvider: Provider<TimerParams, TimerState> = {
   simulates: true,
@@ -146,12 +145,12 @@ export const timerProvider: Provider<TimerParams, TimerState> = {
     if (await dropUnits(host, Object.values(unitsOf(params)))) await control(host, params, 'daemon-reload');
     await clearLastRun(host, params);
   },
-  footprint: (params) => ({ paths: pathsOf(params) }),
+  footprint: () => ({}),
   async capture(host, params) {
     const unit = (await unitsAt(host, [unitsOf(params).timer])).get(unitsOf(params).timer);
     const enabled = unit?.get('UnitFileState') === 'enabled';
     const running = unit?.get('ActiveState') === 'active';
-    return { paths: await capturePaths(host, pathsOf(params)), state: { enabled, running } };
+    return { paths: await capturePaths(host, timerPaths(params)), state: { enabled, running } };
   },
   async restore(host, params, { paths = {}, state = {} }) {
     const { timer } = unitsOf(params);

@@ -2,6 +2,7 @@ import { diagnostic } from '@rolecall/protocol/diagnostic';
 import { ResourceError } from '../contract/error.ts';
 import type { Host } from '../contract/host.ts';
 import type { Observed, Provider } from '../contract/provider.ts';
+import { LOCALTIME, TIMEZONE } from '../host/locations.ts';
 import { filePriors } from '../host/path-prior.ts';
 import { readEach } from '../host/read-each.ts';
 import { insteadOf, putFile, textOf } from '../host/regular-file.ts';
@@ -14,15 +15,13 @@ export interface TimezoneState {
   readonly file: string;
 }
 
-const LINK = '/etc/localtime';
-const FILE = '/etc/timezone';
 const ZONES = '/usr/share/zoneinfo/';
 
 async function linkedZone(host: Host): Promise<string> {
-  const entry = await host.stat(LINK);
+  const entry = await host.stat(LOCALTIME);
   if (entry === undefined) return 'UTC';
   if (entry.type === 'file') return 'a copy of some zone';
-  if (entry.type !== 'link') throw new ResourceError('in_the_way', insteadOf('a link', LINK, entry));
+  if (entry.type !== 'link') throw new ResourceError('in_the_way', insteadOf('a link', LOCALTIME, entry));
   const zone = (entry.target ?? '').replace(/^(\.\.)?\/usr\/share\/zoneinfo\//, '');
   // An upgrade of tzdata can move a zone to tzdata-legacy. Programs then silently use UTC.
   const isDangling = zone !== entry.target && !/^(Etc\/)?UTC$/.test(zone) && !(await host.stat(`${ZONES}${zone}`));
@@ -30,7 +29,7 @@ async function linkedZone(host: Host): Promise<string> {
 }
 
 async function read(host: Host, { zone }: TimezoneParams): Promise<Observed<TimezoneState>> {
-  const file = ((await textOf(host, FILE)) ?? zone).trim();
+  const file = ((await textOf(host, TIMEZONE)) ?? zone).trim();
   return { is: 'present', state: { zone: await linkedZone(host), file } };
 }
 
@@ -51,11 +50,11 @@ async function write(host: Host, params: TimezoneParams): Promise<void> {
       hint: "Check the name, and declare pkg('tzdata'). Some old names need pkg('tzdata-legacy').",
     });
   }
-  if ((await host.stat(LINK))?.type === 'file') await host.removeEntry(LINK);
-  await host.makeLink(LINK, `${ZONES}${zone}`);
-  if ((await host.stat(FILE)) === undefined) return;
+  if ((await host.stat(LOCALTIME))?.type === 'file') await host.removeEntry(LOCALTIME);
+  await host.makeLink(LOCALTIME, `${ZONES}${zone}`);
+  if ((await host.stat(TIMEZONE)) === undefined) return;
   const content = new TextEncoder().encode(`${zone}\n`);
-  await putFile(host, FILE, { content, owner: 'root', group: 'root', mode: 0o644 });
+  await putFile(host, TIMEZONE, { content, owner: 'root', group: 'root', mode: 0o644 });
 }
 
 /** Manages the time zone. A host always has one, so removal is a no-op. */
@@ -72,9 +71,9 @@ export const timezoneProvider: Provider<TimezoneParams, TimezoneState> = {
     (back !== undefined || state?.zone !== params.zone) && (await host.stat('/run/crond.pid')) !== undefined
       ? [diagnostic('waits_for_restart', 'cron and other running programs keep the old time zone until they restart')]
       : [],
-  footprint: () => ({ paths: [LINK, FILE] }),
+  footprint: () => ({}),
   holdsData: true,
   alwaysExists: true,
   remove: async () => {},
-  ...filePriors<TimezoneParams>(() => [LINK, FILE]),
+  ...filePriors<TimezoneParams>(() => [LOCALTIME, TIMEZONE]),
 };

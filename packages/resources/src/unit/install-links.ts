@@ -1,6 +1,7 @@
 import { type DiagnosticText, diagnostic } from '@rolecall/protocol/diagnostic';
 import type { Host } from '../contract/host.ts';
-import { systemctl, unitPath } from '../host/own-units.ts';
+import { unitPath } from '../host/locations.ts';
+import { systemctl } from '../host/own-units.ts';
 import { showUnits } from '../host/systemctl.ts';
 import { linkedTextAt } from '../host/text-at.ts';
 import type { UnitParams } from './resource.ts';

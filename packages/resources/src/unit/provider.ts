@@ -2,6 +2,7 @@ import { ResourceError } from '../contract/error.ts';
 import type { Entry, Host, Looked } from '../contract/host.ts';
 import type { Observed, Provider, Write } from '../contract/provider.ts';
 import { lastLines, runChecked } from '../host/checked.ts';
+import { UNIT_DIR, unitFilePath } from '../host/locations.ts';
 import { lookAll, sha256Of } from '../host/look-all.ts';
 import { capturePaths, restorePaths } from '../host/path-prior.ts';
 import { folderOf, modeText } from '../host/paths.ts';
@@ -21,12 +22,8 @@ export interface UnitState {
   readonly loaded: boolean;
 }
 
-const UNIT_DIR = '/etc/systemd/system';
 const ATTRIBUTES = { owner: 'root', group: 'root', mode: 0o644 };
 const DIRECTORY_ATTRIBUTES = { owner: 'root', group: 'root', mode: 0o755 };
-
-const pathOf = ({ name, dropIn }: UnitParams): string =>
-  dropIn === undefined ? `${UNIT_DIR}/${name}` : `${UNIT_DIR}/${name}.d/${dropIn}.conf`;
 
 /** Returns the name to query. systemd cannot report on a template, only on its loaded instances. */
 const queryName = (name: string): string => (isTemplate(name) ? name.replace('@.', '@*.') : name);
@@ -51,7 +48,7 @@ function isLoaded(units: ReadonlyMap<string, UnitProperties>, name: string): boo
 async function readOne(host: Host, params: UnitParams, found: Looked, loaded: boolean): Promise<Observed<UnitState>> {
   if (found.is !== 'there') return found;
   const { entry, sha256 } = found;
-  if (entry.type !== 'file') return { is: 'unknown', reason: insteadOf('a regular file', pathOf(params), entry) };
+  if (entry.type !== 'file') return { is: 'unknown', reason: insteadOf('a regular file', unitFilePath(params), entry) };
   const hashMatches = sha256 === sha256Of(new TextEncoder().encode(params.content));
   const content = hashMatches ? params.content : await contentOf(host, params, entry);
   const { owner, group, mode } = entry;
@@ -59,10 +56,10 @@ async function readOne(host: Host, params: UnitParams, found: Looked, loaded: bo
 }
 
 const contentOf = async (host: Host, params: UnitParams, entry: Entry): Promise<string> =>
-  new TextDecoder().decode(await bytesOf(host, pathOf(params), entry));
+  new TextDecoder().decode(await bytesOf(host, unitFilePath(params), entry));
 
 async function read(host: Host, wanted: readonly UnitParams[]): Promise<readonly Observed<UnitState>[]> {
-  const found = await lookAll(host, wanted.map(pathOf), { digests: true });
+  const found = await lookAll(host, wanted.map(unitFilePath), { digests: true });
   // systemd searches every unit directory for each missing unit. Skip those, except the first, which checks that
   // systemd responds.
   const queried = wanted.filter((_, i) => i === 0 || found[i]?.is === 'there').map(({ name }) => queryName(name));
@@ -104,13 +101,13 @@ type Before = Awaited<ReturnType<typeof capturePaths>>;
  */
 async function areLoadedOnDemand(host: Host, wanted: readonly UnitParams[], before: Before): Promise<boolean> {
   const isNew = (params: UnitParams): boolean =>
-    params.dropIn === undefined && !isTemplate(params.name) && before[pathOf(params)] === null;
+    params.dropIn === undefined && !isTemplate(params.name) && before[unitFilePath(params)] === null;
   if (!wanted.every(isNew)) return false;
   const names = wanted.map(({ name }) => name);
   const units = await showUnits(host, names, ['LoadState', 'FragmentPath', 'NeedDaemonReload']);
   return wanted.every((params) => {
     const unit = units.get(params.name);
-    return unit?.get('LoadState') === 'loaded' && unit.get('FragmentPath') === pathOf(params) && isCurrent(unit);
+    return unit?.get('LoadState') === 'loaded' && unit.get('FragmentPath') === unitFilePath(params) && isCurrent(unit);
   });
 }
 
@@ -137,15 +134,15 @@ async function rollBackRejected(host: Host, wanted: readonly UnitParams[], befor
     command: argv,
     lastLines: output,
     concerns: rejected,
-    hint: `Fix the content of ${pathOf(bad)} in the site. The previous file was restored.`,
+    hint: `Fix the content of ${unitFilePath(bad)} in the site. The previous file was restored.`,
   });
 }
 
 async function restoreUnits(host: Host, rejected: readonly UnitParams[], before: Before): Promise<void> {
-  const paths = rejected.map(pathOf);
+  const paths = rejected.map(unitFilePath);
   await restorePaths(host, Object.fromEntries(paths.map((path) => [path, before[path] ?? null])));
   for (const params of rejected)
-    if ((before[pathOf(params)] ?? null) === null) await removeDropInDirectory(host, params);
+    if ((before[unitFilePath(params)] ?? null) === null) await removeDropInDirectory(host, params);
   await reload(host, rejected.map(({ name }) => name).join(', '));
 }
 
@@ -166,7 +163,7 @@ async function updateAllLinks(
 }
 
 async function textOfUnit(host: Host, params: UnitParams): Promise<string | undefined> {
-  const entry = await host.stat(pathOf(params));
+  const entry = await host.stat(unitFilePath(params));
   return entry?.type === 'file' ? contentOf(host, params, entry) : undefined;
 }
 
@@ -187,12 +184,12 @@ export const unitProvider: Provider<UnitParams, UnitState> = {
   async write(host, changes) {
     const encoder = new TextEncoder();
     const wanted = changes.map(({ params }) => params);
-    const before = await capturePaths(host, wanted.map(pathOf));
-    for (const params of wanted) await ensureParent(host, pathOf(params));
+    const before = await capturePaths(host, wanted.map(unitFilePath));
+    for (const params of wanted) await ensureParent(host, unitFilePath(params));
     await putFiles(
       host,
       wanted.map((params) => ({
-        path: pathOf(params),
+        path: unitFilePath(params),
         file: { content: encoder.encode(params.content), ...ATTRIBUTES },
       })),
     );
@@ -206,20 +203,20 @@ export const unitProvider: Provider<UnitParams, UnitState> = {
   },
   async remove(host, params) {
     const previous = await textOfUnit(host, params);
-    if (previous !== undefined) await host.removeEntry(pathOf(params));
+    if (previous !== undefined) await host.removeEntry(unitFilePath(params));
     await removeDropInDirectory(host, params);
     await reload(host, params.name);
     await updateInstallLinks(host, params, previous, undefined);
   },
   affects: async (host, { params, state, going, back }) =>
     going || back !== undefined ? [] : installWarnings(host, params, state?.content),
-  footprint: (params) => ({ paths: [pathOf(params)], createsParents: true }),
-  capture: async (host, params) => ({ paths: await capturePaths(host, [pathOf(params)]) }),
+  footprint: () => ({ createsParents: true }),
+  capture: async (host, params) => ({ paths: await capturePaths(host, [unitFilePath(params)]) }),
   async restore(host, params, { paths = {} }) {
     const previous = await textOfUnit(host, params);
-    if (paths[pathOf(params)] !== null) await ensureParent(host, pathOf(params));
+    if (paths[unitFilePath(params)] !== null) await ensureParent(host, unitFilePath(params));
     await restorePaths(host, paths);
-    if (paths[pathOf(params)] === null) await removeDropInDirectory(host, params);
+    if (paths[unitFilePath(params)] === null) await removeDropInDirectory(host, params);
     await reload(host, params.name);
     await updateInstallLinks(host, params, previous, await textOfUnit(host, params));
   },

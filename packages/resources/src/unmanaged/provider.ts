@@ -6,7 +6,7 @@ export const unmanagedProvider: Provider<UnmanagedParams, { readonly accepted: t
   action: 'run',
   simulates: true,
   leavesNothing: true,
-  footprint: () => ({ paths: [] }),
+  footprint: () => ({}),
   want: () => ({ accepted: true }),
   read: async (_, desired) => desired.map(() => ({ is: 'present', state: { accepted: true } })),
   async write() {},

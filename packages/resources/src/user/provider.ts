@@ -256,7 +256,7 @@ export const userProvider: Provider<UserParams, UserState> = {
   write,
   together: true,
   shared: sharedGroups,
-  footprint: ({ name, home = `/home/${name}` }) => ({ paths: ['/etc/passwd', '/etc/shadow'], trees: [home] }),
+  footprint: ({ name, home = `/home/${name}` }) => ({ trees: [home] }),
   holdsData: true,
   warnings: ({ name }, state) =>
     state?.expired === undefined

@@ -1,5 +1,5 @@
 import type { CatalogResource, Change, Difference, JsonObject } from '@rolecall/protocol';
-import type { AnyProvider, Host, Observed, RecordedStep } from '@rolecall/resources';
+import type { AnyProvider, Host, Observed, PendingRestart, RecordedStep } from '@rolecall/resources';
 import { compare } from '@rolecall/resources/compare';
 import type { DeclarationRef } from '../../state/ledger/ledger.ts';
 
@@ -29,6 +29,13 @@ export interface BoundResource {
   readonly before?: object;
   /** Its declaration's location, if that isn't `index` in the catalog being applied. */
   readonly place?: DeclarationRef | undefined;
+  /** The services and commands of other instances that a write triggers. */
+  readonly otherListeners?: readonly Listener[] | undefined;
+}
+
+/** A service or command that is triggered when a resource changes. */
+export interface Listener extends PendingRestart {
+  readonly service: string;
 }
 
 /** The action for a resource that the catalog doesn't declare. Its provider reads and writes accordingly. */

@@ -1,6 +1,7 @@
 import type { Warning } from '@rolecall/protocol';
 import { type DiagnosticText, diagnostic, warningAbout } from '@rolecall/protocol/diagnostic';
 import type { Footprint, Host } from '@rolecall/resources';
+import { MANAGED, pathsOf } from '@rolecall/resources/kind-paths';
 import { folderOf } from '@rolecall/resources/paths';
 import { predictedFailure } from '@rolecall/resources/predicted-failure';
 import { protectedError } from '@rolecall/resources/protection';
@@ -28,9 +29,10 @@ export class PathChecks {
   }
 
   /** Records a resource that the apply would change. */
-  async add({ provider, params, resource: { kind, key }, instead }: BoundResource): Promise<void> {
-    const footprint: Footprint = provider.footprint?.(params) ?? { paths: [], trees: ['/'] };
-    const subject = { kind, key };
+  async add({ provider, params, resource, instead }: BoundResource): Promise<void> {
+    const stated: Footprint = provider.footprint?.(params) ?? { paths: [], trees: ['/'] };
+    const footprint = { ...stated, paths: stated.paths ?? outermost(pathsOf({ ...resource, params }, MANAGED)) };
+    const subject = { kind: resource.kind, key: resource.key };
     for (const path of footprint.paths) this.#changed.push({ subject, path });
     if (instead !== undefined) return;
     const missing = await this.#findMissing(footprint);
@@ -52,7 +54,7 @@ export class PathChecks {
     return this.#warnings;
   }
 
-  async #findMissing({ paths, createsParents, needs }: Footprint): Promise<DiagnosticText | undefined> {
+  async #findMissing({ paths = [], createsParents, needs }: Footprint): Promise<DiagnosticText | undefined> {
     if (needs !== undefined && !(needs.onlyOnDebian && isRhel()) && (await this.#isMissing(needs.path))) {
       return diagnostic(
         'missing_prerequisite',
@@ -85,6 +87,10 @@ export class PathChecks {
     for (const ancestor of ancestry(path)) this.#settled.add(ancestor);
   }
 }
+
+/** A resource creates the directories between its own paths. */
+const outermost = (paths: readonly string[]): readonly string[] =>
+  paths.filter((path) => !paths.includes(folderOf(path)) || path === '/');
 
 /** Returns a path and all directories above it. */
 const ancestry = (path: string): readonly string[] => (path === '/' ? ['/'] : [path, ...ancestry(folderOf(path))]);

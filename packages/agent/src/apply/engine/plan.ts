@@ -75,11 +75,8 @@ export async function planCatalog(
         ...stopWarnings(bound, bounds),
       );
     }
-    for (const { service, action } of listeners.get(idOf(bound)) ?? []) {
-      plannedRestarts.set(service, [
-        ...(plannedRestarts.get(service) ?? []),
-        { action, because: idOf(bound), isPlanned: true },
-      ]);
+    for (const { service, action, because } of listeners.get(idOf(bound)) ?? []) {
+      plannedRestarts.set(service, [...(plannedRestarts.get(service) ?? []), { action, because, isPlanned: true }]);
     }
   }
   return { okCount, warnings: limitWarnings([...(await pathChecks.warnings()), ...affected, ...warnings]), fault };

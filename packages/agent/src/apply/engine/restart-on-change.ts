@@ -1,14 +1,7 @@
 import type { Change } from '@rolecall/protocol';
 import { onlyMarksManual } from '@rolecall/protocol/package-transaction';
-import type { PendingRestart } from '@rolecall/resources';
 import type { PendingRestartLedger } from '../../host/contract.ts';
-import { type BoundResource, idOf } from './bound.ts';
-
-/** A service or command that is triggered when a resource changes. */
-export interface Listener {
-  readonly service: string;
-  readonly action: PendingRestart['action'];
-}
+import { type BoundResource, idOf, type Listener } from './bound.ts';
 
 /** Listeners, keyed by the id of the resource they watch. */
 export type Listeners = ReadonlyMap<string, readonly Listener[]>;
@@ -17,15 +10,17 @@ export function listenersOf(resources: readonly BoundResource[]): Listeners {
   const listeners = new Map<string, Listener[]>();
   for (const bound of resources) {
     for (const { action, because } of bound.provider.listensTo?.(bound.params) ?? []) {
-      listeners.set(because, [...(listeners.get(because) ?? []), { service: listenerOf(bound), action }]);
+      listeners.set(because, [...(listeners.get(because) ?? []), { service: listenerOf(bound), action, because }]);
     }
   }
+  for (const bound of resources.filter(({ otherListeners }) => otherListeners !== undefined))
+    listeners.set(idOf(bound), [...new Set([...(listeners.get(idOf(bound)) ?? []), ...(bound.otherListeners ?? [])])]);
   return listeners;
 }
 
 /** Commands are identified by resource id. Services use their plain name, as systemd does. */
-const listenerOf = (bound: BoundResource): string =>
-  bound.provider.action === 'run' ? idOf(bound) : bound.resource.key;
+export const listenerOf = ({ provider, resource }: Pick<BoundResource, 'provider' | 'resource'>): string =>
+  provider.action === 'run' ? `${resource.kind}:${resource.key}` : resource.key;
 
 /** Returns true if applying this resource may start, restart or reload a service. */
 export const disturbs = ({ provider }: BoundResource): boolean =>
@@ -36,26 +31,24 @@ export const disturbs = ({ provider }: BoundResource): boolean =>
  * after it.
  */
 export class WriteRestarts {
-  readonly #because: string;
   readonly #listeners: readonly Listener[];
   readonly #ledger: PendingRestartLedger;
 
   constructor(bound: BoundResource, listeners: Listeners, ledger: PendingRestartLedger) {
-    this.#because = idOf(bound);
-    this.#listeners = listeners.get(this.#because) ?? [];
+    this.#listeners = listeners.get(idOf(bound)) ?? [];
     this.#ledger = ledger;
   }
 
   async expect(change?: Change): Promise<void> {
     if (change !== undefined && onlyMarksManual(change)) return;
-    for (const { service, action } of this.#listeners) await this.#ledger.expect(service, action, this.#because);
+    for (const { service, action, because } of this.#listeners) await this.#ledger.expect(service, action, because);
   }
 
   async confirm(): Promise<void> {
-    for (const { service } of this.#listeners) await this.#ledger.confirm(service, this.#because);
+    for (const { service, because } of this.#listeners) await this.#ledger.confirm(service, because);
   }
 
   async withdraw(): Promise<void> {
-    for (const { service } of this.#listeners) await this.#ledger.withdraw(service, this.#because);
+    for (const { service, because } of this.#listeners) await this.#ledger.withdraw(service, because);
   }
 }

@@ -7,11 +7,10 @@ import { workId } from '../../state/work.ts';
 import { type BoundResource, idOf } from '../engine/bound.ts';
 import { providerOf } from '../packs/provider-of.ts';
 import { bindWithoutSecrets, type LeftoverContext } from './bind-without-secrets.ts';
-import { directoriesOf, directoriesOfOthers, isTree } from './data-directories.ts';
-import { linkedInto } from './linked-paths.ts';
 import { ownsParts, type PartsHistory, releasedParts } from './release-parts.ts';
 import { formatKeepReason, type RemovalAction, removalActionOf } from './removal-action.ts';
 import { forcedRemovalProvider, keptProvider, NOTHING, removalProvider, UNSEEN } from './removal-providers.ts';
+import { type Surroundings, withDeletedContents, withoutUsedPaths } from './used-paths.ts';
 
 /**
  * Binds leftovers in order, after the catalog's own resources. Declared services that watched a removed resource get a
@@ -20,13 +19,13 @@ import { forcedRemovalProvider, keptProvider, NOTHING, removalProvider, UNSEEN }
 export async function bindLeftovers(
   leftovers: readonly Leftover[],
   declared: Declared,
-  fromCatalog: FromCatalog,
+  around: Surroundings,
   parts: PartsHistory,
   context: LeftoverContext,
 ): Promise<readonly BoundResource[]> {
   const first = declared.resources.length;
   const bounds: BoundResource[] = [];
-  const former = await formerOf(leftovers, declared, fromCatalog);
+  const former = await formerOf(leftovers, declared, around.select);
   for (const leftover of leftovers) {
     const { catalog, index } = leftover;
     const resource = former.get(catalog)?.get(index);
@@ -38,9 +37,9 @@ export async function bindLeftovers(
     bounds.push({ ...bindOne(resource, leftover, letting, provider, first + bounds.length, context), place });
   }
   await keepNeeded(bounds, context);
-  await keepLinkTargets(bounds, declared, parts, fromCatalog);
-  const removed = new Set(bounds.filter(({ instead, letGo }) => instead?.do === 'remove' || letGo).map(idOf));
-  return [...bounds, ...secondPass(declared, removed, former, first + bounds.length, context)];
+  const safe = await withDeletedContents(await withoutUsedPaths(bounds, around), around);
+  const removed = new Set(safe.filter(({ instead, letGo }) => instead?.do === 'remove' || letGo).map(idOf));
+  return [...safe, ...secondPass(declared, removed, former, first + bounds.length, context)];
 }
 
 /** The catalog being applied and its bound resources. */
@@ -126,25 +125,6 @@ async function keepNeeded(bounds: BoundResource[], context: LeftoverContext): Pr
       const instead = { do: 'keep', reason: formatKeepReason(needed) } as const;
       bounds[bounds.indexOf(bound)] = { ...bound, provider: keptProvider(provider), instead };
     }
-  }
-}
-
-/** Rebinds, in place, the trees whose deletion would take a path with it that is declared under another name. */
-async function keepLinkTargets(
-  bounds: BoundResource[],
-  { resources }: Declared,
-  parts: PartsHistory,
-  fromCatalog: FromCatalog,
-): Promise<void> {
-  for (const [index, bound] of bounds.entries()) {
-    const { instead, resource, host, provider } = bound;
-    if (instead?.do !== 'remove' || resource.remove === undefined || !isTree(resource)) continue;
-    const own = resources.flatMap((declared) => directoriesOf(declared.resource));
-    const others = await directoriesOfOthers(parts, fromCatalog);
-    const path = await linkedInto(host, resource.key, [...own, ...others.keys()]);
-    if (path === undefined) continue;
-    const reason = formatKeepReason(`${path} is declared, and a symbolic link puts it inside`);
-    bounds[index] = { ...bound, provider: keptProvider(provider), instead: { do: 'keep', reason } };
   }
 }
 

@@ -1,7 +1,6 @@
 import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
 import type { FromAgentOf, ToAgentOf } from '@rolecall/protocol';
-import type { AnyProvider } from '@rolecall/resources';
 import { messageOf } from '../../error.ts';
 import { networkMounts } from '../../facts/mount-table.ts';
 import type { Log } from '../../log.ts';
@@ -9,11 +8,10 @@ import type { InstanceLedger } from '../../state/ledger/ledger.ts';
 import type { CatalogStore } from '../catalog/store.ts';
 import { isInstallingPackages } from './package-lock.ts';
 import { addWatched, type WatchList, watchPaths } from './path-watcher.ts';
-import { pathsOf, unitOf, visitManaged } from './resources.ts';
+import { managedPathsOf, unitOf, visitManaged } from './resources.ts';
 
 interface Deps {
   readonly catalogs: CatalogStore;
-  readonly providers: Readonly<Record<string, AnyProvider>>;
   readonly log: Log;
   instances(): readonly InstanceLedger[];
   isIdle(): boolean;
@@ -54,7 +52,7 @@ export class DriftWatcher {
 
   /** Watches the resources in the ledger. Never rejects. */
   async refresh(): Promise<void> {
-    const { catalogs, providers } = this.#deps;
+    const { catalogs } = this.#deps;
     const all = [...this.#deps.instances(), ...this.#planned.values()];
     const ledger = JSON.stringify(all);
     if (ledger === this.#ledger) return;
@@ -64,8 +62,7 @@ export class DriftWatcher {
       // Accessing a network mount can block the whole agent.
       const remote = [...networkMounts({ root: '/' })];
       await visitManaged(all, catalogs, (resource) => {
-        const paths =
-          resource.kind === 'exclusive' ? [`${resource.key}/*`] : pathsOf(resource, providers[resource.kind]);
+        const paths = resource.kind === 'exclusive' ? [`${resource.key}/*`] : managedPathsOf(resource);
         for (const path of [...paths, ...unitPaths(unitOf(resource))])
           if (!remote.some((mount) => path.startsWith(`${mount}/`))) addWatched(list, path);
       });

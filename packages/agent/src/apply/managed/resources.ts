@@ -1,5 +1,6 @@
 import type { CatalogResource } from '@rolecall/protocol';
 import type { AnyProvider } from '@rolecall/resources';
+import { MANAGED, pathsOf } from '@rolecall/resources/kind-paths';
 import type { FromCatalog } from '../../state/ledger/instance-history.ts';
 import type { InstanceLedger } from '../../state/ledger/ledger.ts';
 
@@ -18,12 +19,16 @@ export async function visitManaged(
   }
 }
 
-/** Returns the paths that a resource owns. A custom kind is assumed to own its key, if that is a path. */
-export const pathsOf = ({ key, params }: CatalogResource, provider: AnyProvider | undefined): readonly string[] =>
-  provider?.managedPaths?.(params) ?? provider?.footprint?.(params).paths ?? (key.startsWith('/') ? [key] : []);
+/** Returns the paths that a resource owns. A custom kind that declares none may list them in its provider. */
+export function managedPathsOf(resource: CatalogResource, provider?: AnyProvider): readonly string[] {
+  const custom = resource.pack !== undefined && resource.paths === undefined ? provider : undefined;
+  const { params } = resource;
+  return custom?.managedPaths?.(params) ?? custom?.footprint?.(params).paths ?? pathsOf(resource, MANAGED);
+}
 
-/** Whether a resource also owns everything below its path. */
-export const ownsTree = ({ kind }: CatalogResource): boolean => ['artifact', 'git', 'pythonEnv'].includes(kind);
+/** Whether a resource also owns everything below its path. A directory leaves its contents alone. */
+export const ownsTree = (resource: CatalogResource): boolean =>
+  resource.kind !== 'directory' && pathsOf(resource, ['trees']).length > 0;
 
 /** Returns the full name of the unit that a resource keeps running, if any. */
 export function unitOf({ kind, key }: CatalogResource): string | undefined {

@@ -1,10 +1,13 @@
 import { isDeepStrictEqual } from 'node:util';
+import type { CatalogResource } from '@rolecall/protocol';
 import { resourceId } from '@rolecall/protocol/id-parts';
-import type { InstanceHistory, OtherDeclaration } from '../../state/ledger/instance-history.ts';
+import type { InstanceHistory } from '../../state/ledger/instance-history.ts';
 import { type BoundResource, idOf } from '../engine/bound.ts';
 import { bindWithoutSecrets, blankedParams, type LeftoverContext } from '../leftovers/bind-without-secrets.ts';
+import { fromNeighbours } from '../leftovers/neighbours.ts';
 import { ownsParts } from '../leftovers/release-parts.ts';
 import { UNSEEN } from '../leftovers/removal-providers.ts';
+import { type Surroundings, withoutUsedPathsInRollback } from '../leftovers/used-paths.ts';
 import { providerOf } from '../packs/provider-of.ts';
 import { dataKeeper, isNewAccount } from './keep-data.ts';
 import { mergeSteps } from './merge-steps.ts';
@@ -14,13 +17,13 @@ import { isUndoable, restoreProvider } from './restore-provider.ts';
 /**
  * Binds the resources that restore a run's snapshots, in reverse write order. Services that ran follow. New
  * accounts go last, because a user cannot be removed while a service still runs as that user.
- * @param isOutsideRun Selects the instances that the rollback leaves alone, and whose resources must therefore stay.
+ * @param around Has the instances that the rollback leaves alone, and whose resources and paths must therefore stay.
  */
 export async function bindUndo(
   stored: readonly SnapshotRecord[],
   past: InstanceHistory,
   context: LeftoverContext,
-  isOutsideRun: (instance: string) => boolean = () => false,
+  around?: Surroundings,
 ): Promise<readonly BoundResource[]> {
   const records = mergeSteps(stored);
   const isLast = (record: SnapshotRecord): boolean =>
@@ -32,12 +35,15 @@ export async function bindUndo(
   ];
   const keepingData = dataKeeper(records);
   const bounds: BoundResource[] = [];
-  const idIn = ({ resource: { kind, key } }: SnapshotRecord): string => resourceId(kind, key);
+  const idIn = ({ resource: { kind, key } }: { readonly resource: CatalogResource }): string => resourceId(kind, key);
   // A service that was running must still be restarted with its restored files.
-  const outside = await past.declaredByOthers(new Set(records.filter((it) => !isLast(it)).map(idIn)), isOutsideRun);
+  const ids = new Set(records.filter((it) => !isLast(it)).map(idIn));
+  const shared = (resource: CatalogResource) => (ids.has(idIn({ resource })) ? [{ resource }] : []);
+  const others = around === undefined ? [] : await fromNeighbours(around.neighbours, around.select, shared);
+  const outside = new Map(others.map((other) => [idIn(other), other]));
   for (const record of order)
     bounds.push(keepingData(record, await bindOne(record, bounds.length, past, context, outside.get(idIn(record)))));
-  return bounds;
+  return around === undefined ? bounds : withoutUsedPathsInRollback(bounds, around);
 }
 
 async function bindOne(
@@ -45,7 +51,7 @@ async function bindOne(
   index: number,
   past: InstanceHistory,
   context: LeftoverContext,
-  other: OtherDeclaration | undefined,
+  other: { readonly instance: string; readonly resource: CatalogResource } | undefined,
 ): Promise<BoundResource> {
   const { resource, place, prior, there, made, steps, unsaved } = record;
   const provider = providerOf(resource, context.by);

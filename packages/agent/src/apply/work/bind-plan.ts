@@ -30,10 +30,12 @@ export async function bindPlan(message: ToAgentOf<'plan'>, declared: Catalog, gi
     hash: message.catalog,
     sealed: message.sealed,
     exclusive: message.exclusive,
+    siblings: message.siblings,
     work: `plan:${message.id}`,
   };
   const past = pastOf(task, parts);
-  const bound = await bindWork(task, { past, leftovers: await past.leftovers(message.siblings), isWhole: true }, parts);
+  const leftovers = await past.leftovers(message.siblings);
+  const bound = await bindWork(task, { past, leftovers, isWhole: true, isPlan: true }, parts);
   const bounds = unapproved === undefined ? bound.resources : bound.resources.map(unapproved.restrict);
   const resources =
     catalog.undo === null

@@ -3,18 +3,21 @@ import type { ExclusiveRules } from '@rolecall/protocol/exclusive-rules';
 import { partsOfAssignment } from '@rolecall/protocol/id-parts';
 import { AgentError, codeOf, messageOf } from '../../error.ts';
 import { hiddenValues } from '../../fault.ts';
-import { type FromCatalog, InstanceHistory, type Leftover } from '../../state/ledger/instance-history.ts';
+import { type FromCatalog, InstanceHistory, type Leftover, type Sibling } from '../../state/ledger/instance-history.ts';
 import { ledgerCatalogs } from '../../state/ledger/ledger.ts';
 import type { StateSnapshot } from '../../state/snapshot.ts';
 import type { ActiveWork } from '../../state/work.ts';
 import { type BoundCatalog, bindCatalog } from '../catalog/bind.ts';
 import { fetchWithRetries } from '../catalog/fetch-with-retries.ts';
+import type { BoundResource } from '../engine/bound.ts';
 import { bindLeftovers } from '../leftovers/bind-leftovers.ts';
+import { neighboursOf } from '../leftovers/neighbours.ts';
+import { withOtherWatchers } from '../leftovers/other-watchers.ts';
 import { ownsParts, withReleasedParts } from '../leftovers/release-parts.ts';
+import { type Surroundings, withAbsentChecks } from '../leftovers/used-paths.ts';
 import { providerOf } from '../packs/provider-of.ts';
 import { bindUndo } from '../snapshots/bind-undo.ts';
 import { withLostExtras } from '../snapshots/file-extras.ts';
-import { withAbsentChecks } from './absent-check.ts';
 import type { WorkDeps } from './deps.ts';
 import { withExclusiveScope } from './exclusive-scope.ts';
 
@@ -26,11 +29,20 @@ export interface Task {
   /** The prefix of its command IDs. */
   readonly work: string;
   readonly exclusive?: ExclusiveRules | undefined;
+  /** Omitted for jobs and the steps of recipes, and by older controllers. */
+  readonly siblings?: readonly Sibling[] | undefined;
 }
 
 export async function taskOf({ message }: ActiveWork, { catalogs }: WorkDeps): Promise<Task> {
-  const { assignment, catalog: hash, sealed, exclusive } = message;
-  return { catalog: await fetchWithRetries(() => catalogs.get(hash)), hash, sealed, exclusive, work: assignment };
+  const { assignment, catalog: hash, sealed, exclusive, siblings } = message;
+  return {
+    catalog: await fetchWithRetries(() => catalogs.get(hash)),
+    hash,
+    sealed,
+    exclusive,
+    siblings,
+    work: assignment,
+  };
 }
 
 /** Returns the ledger's current record of earlier writes for the task's instance. */
@@ -45,19 +57,31 @@ export interface Besides {
   readonly leftovers: readonly Leftover[];
   /** True if the catalog is the instance's complete declaration, so anything missing from it should be removed. */
   readonly isWhole: boolean;
+  readonly isPlan?: true;
 }
 
 /** Binds the declared resources followed by the leftovers or, for a rollback, the snapshots to restore. */
 export async function bindWork(
   task: Task,
-  { past, leftovers, isWhole }: Besides,
+  { past, leftovers, isWhole, isPlan }: Besides,
   parts: WorkDeps,
 ): Promise<BoundCatalog> {
-  const { catalog, hash, sealed, work } = task;
+  const { catalog, hash, sealed, work, siblings } = task;
   await parts.binding.packs?.load(catalog.resources);
   const { resources, hide } = bindCatalog(catalog, sealed, work, parts.binding);
   // Earlier writes may contain secrets that this catalog doesn't include.
   const blank = { by: parts.binding, work, hide: hiddenValues([...hide, ...parts.binding.known.values()]) };
+  const { ledger } = parts.journal.state;
+  const around: Surroundings = {
+    instance: catalog.instance,
+    declared: catalog.resources,
+    neighbours: neighboursOf(past, ledger, siblings ?? []),
+    select: catalogReader(catalog.instance, parts),
+    knowsRun: siblings !== undefined,
+  };
+  const stage = isPlan ? 'plan' : isWhole ? 'change' : 'staging';
+  const complete = async (bounds: readonly BoundResource[]) =>
+    withExclusiveScope(around.knowsRun ? await withOtherWatchers(bounds, around, blank, stage) : bounds, task, parts);
   if (catalog.undo !== null) {
     const records = await parts.priors.of(
       catalog.undo,
@@ -66,21 +90,31 @@ export async function bindWork(
     );
     await parts.binding.packs?.loadAdmitted(records.map(({ resource }) => resource));
     const inRun = instancesIn(catalog.undo, parts);
-    const restorers = await bindUndo(await withLostExtras(records), past, blank, (other) => !inRun.has(other));
-    return { resources: await withExclusiveScope(restorers, task, parts), hide: blank.hide };
+    const neighbours = neighboursOf(past, ledger, await unrecorded(parts)).filter(
+      ({ instance }) => !inRun.has(instance),
+    );
+    const restorers = await bindUndo(await withLostExtras(records), past, blank, { ...around, neighbours });
+    return { resources: await complete(restorers), hide: blank.hide };
   }
-  const former = catalogReader(catalog.instance, parts);
-  const partsPast = { past, ledger: parts.journal.state.ledger };
-  const checked = withAbsentChecks(resources, partsPast, former);
-  const declared = isWhole ? await withReleasedParts(checked, partsPast, blank) : checked;
-  const leftoverResources = await bindLeftovers(
+  const checked = withAbsentChecks(resources, around);
+  const declared = isWhole ? await withReleasedParts(checked, { past, ledger }, blank) : checked;
+  const dropped = await bindLeftovers(
     leftovers,
     { catalog: hash, resources: declared },
-    former,
-    partsPast,
+    around,
+    { past, ledger },
     blank,
   );
-  return { resources: await withExclusiveScope([...declared, ...leftoverResources], task, parts), hide };
+  return { resources: await complete([...declared, ...dropped]), hide };
+}
+
+/** Returns the applied catalogs that the ledger lacks. Until 0.3.0, an apply without changes did not reach the host. */
+async function unrecorded({ appliedCatalogs, catalogs, journal }: WorkDeps): Promise<readonly Sibling[]> {
+  const known = new Set<string>(ledgerCatalogs(journal.state.ledger));
+  const found: Sibling[] = [];
+  for (const hash of (await fetchWithRetries(appliedCatalogs)).filter((applied) => !known.has(applied)))
+    found.push({ instance: (await fetchWithRetries(() => catalogs.get(hash))).instance, catalog: hash as Sha256 });
+  return found;
 }
 
 /** Returns the hashes of the catalogs that open assignments and the ledger still depend on. */

@@ -3,6 +3,7 @@ import { FakeHost } from '@rolecall/resources/fake-host';
 import { providers } from '@rolecall/resources/providers';
 import type { AgentOptions } from '../../agent.ts';
 import { unbound } from '../../testing/package-runs.ts';
+import { fakeRealpath } from '../../testing/shared-host.ts';
 import { TestSite } from '../../testing/site.ts';
 
 let site: TestSite;
@@ -31,7 +32,7 @@ beforeEach(async () => {
     ...site.hostFor(work),
     stat: (path) => host.stat(path),
     list: (path) => host.list(path),
-    query: (argv) => host.query(argv),
+    query: (argv) => (argv[0] === 'realpath' ? fakeRealpath(argv) : host.query(argv)),
     readFile: (path, only) => host.readFile(path, only),
     writeFile: (path, file) => host.writeFile(path, file),
     makeDirectory: (path, options) => host.makeDirectory(path, options),

@@ -2,10 +2,11 @@ import { realpathSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import type { Catalog, CatalogResource } from '@rolecall/protocol';
 import type { ExclusiveRules } from '@rolecall/protocol/exclusive-rules';
+import { pathsOf } from '@rolecall/resources/kind-paths';
 import { LAYOUT } from '../../layout.ts';
 import { fetchWithRetries } from '../catalog/fetch-with-retries.ts';
 import type { BoundResource } from '../engine/bound.ts';
-import { ownsTree, pathsOf, unitOf, visitManaged } from '../managed/resources.ts';
+import { managedPathsOf, ownsTree, unitOf, visitManaged } from '../managed/resources.ts';
 import { providerOf } from '../packs/provider-of.ts';
 import type { WorkDeps } from './deps.ts';
 
@@ -24,7 +25,7 @@ function patternsOf(resource: CatalogResource, { binding }: WorkDeps): readonly 
   const { kind, key, params } = resource;
   if (kind === 'unmanaged') return /^\w+ \//.test(key) ? ['', '/*'].map((end) => key.replace(/^\w+ /, '') + end) : [];
   if (kind === 'authorizedKey') return ['*/.ssh/authorized_keys'];
-  const paths = pathsOf(resource, providerOf(resource, binding)).map(canonical);
+  const paths = managedPathsOf(resource, providerOf(resource, binding)).map(canonical);
   const unit = unitOf(resource);
   return [
     ...paths,
@@ -42,9 +43,11 @@ export async function withExclusiveScope(
 ): Promise<readonly BoundResource[]> {
   if (!resources.some(isExclusive)) return resources;
   const patterns = new Set(['/etc/systemd/*/rolecall-*', '/etc/needrestart/conf.d/*rolecall*', `${LAYOUT.state}/*`]);
-  const mounts: string[] = [];
+  // What is mounted or needed inside the directory stays, with its contents.
+  const used: string[] = [];
   const add = (resource: CatalogResource): void => {
-    if (resource.kind === 'mount') mounts.push(canonical(resource.key));
+    if (resource.kind === 'mount') used.push(canonical(resource.key));
+    used.push(...pathsOf(resource, ['data', 'needs']).map(canonical));
     for (const pattern of patternsOf(resource, deps)) patterns.add(pattern);
   };
   catalog.resources.forEach(add);
@@ -57,8 +60,8 @@ export async function withExclusiveScope(
     if (!isExclusive(bound)) return bound;
     const { key } = bound.resource;
     const real = canonical(key);
-    const volumes = mounts.filter((mount) => mount.startsWith(`${real}/`)).map((mount) => `${mount}/*`);
-    const managed = [...patterns, ...volumes]
+    const inside = used.filter((path) => path.startsWith(`${real}/`)).flatMap((path) => [path, `${path}/*`]);
+    const managed = [...patterns, ...inside]
       .map((pattern) => (pattern.startsWith(`${real}/`) ? key + pattern.slice(real.length) : pattern))
       .filter((pattern) => pattern.startsWith(key) || /[*?]/.test(pattern));
     return { ...bound, params: { ...bound.params, managed, removable: exclusive?.removable ?? [] } };

@@ -41,11 +41,10 @@ export interface Declarations {
 export interface Sibling {
   readonly instance: string;
   readonly catalog: Sha256;
-}
-
-export interface OtherDeclaration {
-  readonly instance: string;
-  readonly resource: CatalogResource;
+  /** Its catalog before the run, if that is a different one. */
+  readonly applied?: Sha256 | undefined;
+  /** Its turn is still to come, and its plan changes a service. */
+  readonly due?: true | undefined;
 }
 
 const idOf = ({ kind, key }: CatalogResource): string => resourceId(kind, key);
@@ -128,19 +127,6 @@ export class InstanceHistory {
   /** Whether `instance` is this instance, under its current or a previous name. */
   isOwn(instance: string): boolean {
     return this.#names.includes(instance);
-  }
-
-  /** Returns how the other instances that match `isChosen` declare these resources, by ID. */
-  async declaredByOthers(
-    ids: ReadonlySet<string>,
-    isChosen: (instance: string) => boolean,
-  ): Promise<ReadonlyMap<string, OtherDeclaration>> {
-    const found = new Map<string, OtherDeclaration>();
-    for (const instance of this.#otherNames.filter(isChosen))
-      for (const catalog of this.#ledger.instances[instance]?.catalogs ?? [])
-        for (const resource of await this.#fromCatalog(catalog, (one) => (ids.has(idOf(one)) ? one : undefined)))
-          found.set(idOf(resource), { instance, resource });
-    return found;
   }
 
   /** True if only this catalog has been written for the instance. */

@@ -6,6 +6,7 @@ import {
   REVISION_OF_HEALTH,
   REVISION_OF_HTTP_HEADERS,
   REVISION_OF_LIVE_QUERIES,
+  REVISION_OF_PATHS,
   REVISION_OF_READING,
   REVISION_OF_SIBLINGS,
   REVISION_OF_SIDE_EFFECTS,
@@ -62,14 +63,16 @@ export function planFor(
     sealed: [...sealed],
     ...(supportsGuards && applied !== undefined && { applied }),
     ...(revision >= REVISION_OF_TRANSACTIONS && packages !== undefined && { packages }),
-    ...(revision >= REVISION_OF_SIBLINGS && siblings?.length ? { siblings } : {}),
+    ...(revision >= REVISION_OF_SIBLINGS && siblings !== undefined && { siblings }),
   };
 }
 
 /** Adapts an assignment to an agent's protocol revision. */
 export function applyFor({ revision }: { readonly revision: number }, message: ToAgentOf<'apply'>): ToAgentOf<'apply'> {
-  if (revision >= REVISION_OF_SIDE_EFFECTS) return message;
-  const { checks: _, ...unchecked } = message;
+  if (revision >= REVISION_OF_PATHS) return message;
+  const { siblings: ___, ...alone } = message;
+  if (revision >= REVISION_OF_SIDE_EFFECTS) return alone;
+  const { checks: _, ...unchecked } = alone;
   if (revision >= REVISION_OF_DISCOVERY) return unchecked;
   const { exclusive: __, packages, ...known } = unchecked;
   return revision >= REVISION_OF_TRANSACTIONS && packages !== undefined ? { ...known, packages } : known;

@@ -60,3 +60,9 @@ test('an agent of 0.2.0 gets a plain service, and a warning in place of liveSett
     params: { warning: expect.stringContaining('could not be checked') },
   });
 });
+
+test('refuses a custom kind with paths for an agent that would reject them', () => {
+  const store = { ...declared('shop.store', {}), paths: { data: ['/srv/shop'] } };
+  expect(() => refuseUnknown('h' as HostName, 17, store)).toThrow('too old to support `paths`');
+  expect(() => refuseUnknown('h' as HostName, 18, store)).not.toThrow();
+});

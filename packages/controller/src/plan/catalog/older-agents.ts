@@ -4,6 +4,7 @@ import {
   REVISION_OF_DISCOVERY,
   REVISION_OF_GUARDS,
   REVISION_OF_MASKS,
+  REVISION_OF_PATHS,
   REVISION_OF_SIDE_EFFECTS,
   REVISION_OF_SOURCES,
   REVISION_OF_TRANSACTIONS,
@@ -72,16 +73,17 @@ const NEW_KINDS: readonly string[] = ['absent', 'packageUpdates'];
 export function refuseUnknown(
   host: HostName,
   revision: number | undefined,
-  { kind, key, params, onlyIf, source }: Declared,
+  { kind, key, params, onlyIf, paths, source }: Declared,
 ): void {
-  if (revision === undefined || revision >= REVISION_OF_SIDE_EFFECTS) return;
+  if (revision === undefined || revision >= REVISION_OF_PATHS) return;
   const sinceMasks = NEW_KINDS.includes(kind) ? kind : onlyIf === undefined ? UNSUPPORTED[kind]?.(params) : 'onlyIf';
   const name =
     (revision < REVISION_OF_MASKS ? sinceMasks : undefined) ??
     (revision < REVISION_OF_GUARDS ? UNSUPPORTED_BEFORE_GUARDS[kind]?.(params) : undefined) ??
     (revision < REVISION_OF_DISCOVERY ? UNSUPPORTED_BEFORE_DISCOVERY[kind]?.(params) : undefined) ??
     (revision < REVISION_OF_SOURCES && kind === 'packageUpdates' ? firstSet('packages')(params) : undefined) ??
-    (kind === 'mysqlGrant' ? firstSet('table')(params) : undefined);
+    (revision < REVISION_OF_SIDE_EFFECTS && kind === 'mysqlGrant' ? firstSet('table')(params) : undefined) ??
+    (paths && 'paths');
   if (name === undefined) return;
   throw new ControllerError('older_agent', `${kind} ${key}: the agent on ${host} is too old to support \`${name}\``, {
     at: source,

@@ -1,13 +1,11 @@
 import type { Change, Fault, RunEventOf, Warning } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import { warningAbout, withDefaultCode } from '@rolecall/protocol/diagnostic';
-import { partsOfInstance } from '@rolecall/protocol/id-parts';
 import { limitWarnings } from '@rolecall/protocol/limit-warnings';
 import type { Services } from '../../contract/services.ts';
 import { whyOffline } from '../../contract/why-offline.ts';
 import { appliedCatalog } from '../../store/applied/applied.ts';
 import { olderAgentWarnings } from '../conflicts/package-rules.ts';
-import { sharedFileWarnings } from '../conflicts/shared-files.ts';
 import type { PlanDeps } from '../deps.ts';
 import { readJob } from '../jobs/read-job.ts';
 import type { Prepared, PreparedInstance } from '../prepared.ts';
@@ -64,7 +62,6 @@ export async function readInstance(
       simulated,
       warnings: limitWarnings([
         ...restartWarning(target, changes),
-        ...sharedFileWarnings(prepared.sharedFiles, partsOfInstance(instance), changes),
         ...olderAgentWarnings(services.hub.revisionOf(host), changes),
         ...warnings,
       ]),

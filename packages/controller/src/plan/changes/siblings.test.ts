@@ -4,23 +4,23 @@ import { siblingsOf } from './siblings.ts';
 
 const node = (instance: string, more = {}) => {
   const host = instance.split('@')[1];
-  return { instance, host, catalog: `new ${instance}`, formerly: [], job: null, ...more };
+  return { instance, host, catalog: `new ${instance}`, becomes: `old ${instance}`, formerly: [], job: null, ...more };
 };
 const instances = [
   node('a@h'),
   node('b@h', { formerly: ['old@h'] }),
-  node('deferred@h', { catalog: null }),
+  node('deferred@h', { catalog: null, becomes: null }),
   node('job@h', { job: {} }),
   node('b@other'),
 ];
 const siblings = (more = {}) => siblingsOf({ instances, ...more } as never, instances[0] as never);
 
-test("an instance is planned with the new catalogs of its host's other instances, except in a rollback", () => {
+test("an instance is planned with the new catalogs of its host's other instances, or their earlier ones in a rollback", () => {
   expect(siblings()).toEqual([
     { instance: 'b@h', catalog: 'new b@h' },
     { instance: 'old@h', catalog: 'new b@h' },
   ]);
-  expect(siblings({ restores: [] })).toEqual([]);
+  expect(siblings({ restores: [] })?.map(({ catalog }) => catalog)).toEqual(['old b@h', 'old b@h']);
 });
 
 test('an older agent is not sent the siblings', () => {

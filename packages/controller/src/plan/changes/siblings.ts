@@ -14,14 +14,26 @@ export function instancesOn(prepared: Prepared, host: HostName): readonly Prepar
  * Returns the new catalogs of the host's other instances. Without them, two instances that drop a shared resource would
  * each expect the other to keep it, and no plan would list its removal.
  */
-export function siblingsOf(prepared: Prepared, target: PreparedInstance): NonNullable<HostPlanRequest['siblings']> {
-  // The catalogs of rollbacks and recipes are not complete declarations.
-  if (prepared.restores !== undefined || target.step !== undefined) return [];
-  return instancesOn(prepared, target.host)
-    .flatMap(({ instance, formerly, catalog, job }) =>
-      instance === target.instance || catalog === null || job !== null
-        ? []
-        : [instance, ...formerly].map((name) => ({ instance: name, catalog })),
-    )
+export function siblingsOf(prepared: Prepared, target: PreparedInstance): HostPlanRequest['siblings'] {
+  // The catalogs of recipes are not complete declarations.
+  if (target.step !== undefined) return undefined;
+  return siblingsAmong(instancesOn(prepared, target.host), target, prepared.restores !== undefined, () => ({}));
+}
+
+type Member = Pick<PreparedInstance, 'instance' | 'formerly' | 'catalog' | 'becomes'> & { readonly job: unknown };
+
+/** Lists the other instances under each of their names. In a rollback, they return to an earlier catalog. */
+export function siblingsAmong<Node extends Member, Details extends object>(
+  onHost: readonly Node[],
+  own: Member,
+  isRollback: boolean,
+  detailsOf: (node: Node) => Details,
+) {
+  return onHost
+    .flatMap((node) => {
+      const catalog = isRollback ? node.becomes : node.catalog;
+      if (node.instance === own.instance || catalog === null || node.job !== null) return [];
+      return [node.instance, ...node.formerly].map((instance) => ({ instance, catalog, ...detailsOf(node) }));
+    })
     .slice(0, MAX_SIBLINGS);
 }

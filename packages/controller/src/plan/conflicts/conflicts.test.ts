@@ -1,6 +1,5 @@
-import type { Change, Declared, HostName, UseName } from '@rolecall/protocol';
+import type { Declared, HostName, UseName } from '@rolecall/protocol';
 import { Claims } from './conflicts.ts';
-import { sharedFileWarnings } from './shared-files.ts';
 
 const declared = (kind: string, key: string, params: object): Declared =>
   ({ kind, key, params, source: { file: 'roles.ts', line: 7, column: 1 } }) as unknown as Declared;
@@ -47,19 +46,4 @@ test('lets two releases install the runtime of host programs with different scri
   const install = (script: string) => declared('command', 'install Node for host programs', { argv: [script] });
   add(claims, 'one', install('old'));
   expect(() => add(claims, 'two', install('new'))).not.toThrow();
-});
-
-test.each(['changing', 'removing'])("warns that %s a part of a file does not restart another role's service", (how) => {
-  const [claims, host] = [new Claims(), 'a' as HostName];
-  const block = (name: string) => declared('file', '/x', { path: '/x', blocks: { [name]: '' } });
-  claims.add(host, 'web' as UseName, [block('web'), declared('service', 'nginx', { reloadOn: ['file:/x'] })]);
-  if (how === 'changing') add(claims, 'tuning', block('tuning'));
-  const warnings = (use: string, action: string) =>
-    sharedFileWarnings(claims.sharedFiles, { use: use as UseName, host }, [
-      { kind: 'file', key: '/x', action } as Change,
-    ]);
-  expect(warnings('tuning', 'update')).toMatchObject([
-    { sentence: expect.stringContaining('nginx, which belongs to web') },
-  ]);
-  expect([...warnings('web', 'update'), ...warnings('tuning', 'create')]).toEqual([]);
 });

@@ -3,7 +3,6 @@ import { canonical } from '@rolecall/protocol/canonical';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import { isProgramRuntime } from '@rolecall/protocol/host-programs';
 import { type KnownKind, kinds } from '@rolecall/resources';
-import { type Watcher, watchersOf } from './shared-files.ts';
 
 interface Claim {
   readonly use: UseName;
@@ -13,7 +12,6 @@ interface Claim {
 /** Tracks which uses have declared each resource on each host. */
 export class Claims {
   readonly #claims = new Map<string, Claim[]>();
-  readonly sharedFiles = new Map<string, readonly Watcher[]>();
 
   *[Symbol.iterator](): Iterator<Claim> {
     for (const claims of this.#claims.values()) yield* claims;
@@ -29,7 +27,6 @@ export class Claims {
    * Conflicting declarations throw an error with both source locations.
    */
   add(host: HostName, use: UseName, resources: readonly Declared[]): void {
-    const services = resources.filter(({ kind }) => kind === 'service');
     for (const resource of resources) {
       const key = `${host} ${resource.kind}:${resource.key}`;
       const others = this.#claims.get(key) ?? [];
@@ -44,14 +41,7 @@ export class Claims {
         );
       }
       this.#claims.set(key, [...others, { use, resource }]);
-      // A single claim counts too, because the owner of another part may just have left the site.
-      if (resource.kind === 'file' && resource.params.content === undefined)
-        this.#addWatchers(key, watchersOf(resource.key, use, services));
     }
-  }
-
-  #addWatchers(key: string, watchers: readonly Watcher[]): void {
-    if (watchers.length > 0) this.sharedFiles.set(key, [...(this.sharedFiles.get(key) ?? []), ...watchers]);
   }
 }
 

@@ -1,9 +1,10 @@
-import type { AssignmentId, HostName, InstanceId, Sha256, Stage } from '@rolecall/protocol';
+import type { AssignmentId, HostName, InstanceId, Sha256, Stage, ToAgentOf } from '@rolecall/protocol';
 import type { ExclusiveRules } from '@rolecall/protocol/exclusive-rules';
 import { appliesResources, partsOfAssignment } from '@rolecall/protocol/id-parts';
 import type { PackageRules } from '@rolecall/protocol/package-rules';
 import type { Preparation } from '@rolecall/protocol/preparation';
 import type { Services } from '../../contract/services.ts';
+import { siblingsAmong } from '../../plan/changes/siblings.ts';
 import { exclusiveRulesFor } from '../../plan/conflicts/exclusive-rules.ts';
 import { DeclaredPackages, mapWithConcurrency, type Prepared, packageRulesFor } from '../../plan/index.ts';
 import { isOfDrill } from '../../plan/recipe/drill.ts';
@@ -80,6 +81,7 @@ export class Dispatcher {
     await services.blobs.grantTogether(host, work.catalog);
     const packages = await this.#packageRules(host, assignment);
     const exclusive = this.#exclusiveRules(host, assignment);
+    const siblings = this.#siblings(host, assignment);
     const checks = await this.#effects.checksFor(assignment);
     await services.hub.preload?.(host, work.catalog);
     // A download may need a secret of the catalog that is being prepared.
@@ -95,9 +97,31 @@ export class Dispatcher {
       ...(work.preparation && { preparation: work.preparation }),
       ...(exclusive && { exclusive }),
       ...(checks && { checks }),
+      ...(siblings && { siblings }),
     });
     if (isSent) this.#unsent.delete(assignment);
     this.#lastContact.set(host, performance.now());
+  }
+
+  #siblings(host: HostName, assignment: AssignmentId): ToAgentOf<'apply'>['siblings'] {
+    const { instances, created } = this.#deps.log.state;
+    const { instance, stage } = partsOfAssignment(assignment);
+    const own = instances.get(instance);
+    if (own === undefined || own.step !== undefined || !appliesResources(stage)) return undefined;
+    // An instance that failed or was skipped keeps what it has.
+    const onCourse = instances
+      .onHost(host)
+      .filter(({ outcome }) => [null, 'ok', 'changed', 'removed'].includes(outcome));
+    return siblingsAmong(
+      onCourse,
+      own,
+      created?.intent.is === 'undo',
+      ({ applied, becomes, result, outcome, planned }) => ({
+        ...(applied !== null && applied !== becomes && { applied }),
+        ...((result ?? outcome) === null &&
+          planned?.changes.some(({ kind }) => kind === 'service') && { due: true as const }),
+      }),
+    );
   }
 
   #exclusiveRules(host: HostName, assignment: AssignmentId): ExclusiveRules | undefined {

@@ -1,24 +1,33 @@
-import { MAX_SIBLINGS, REVISION_OF_SIBLINGS } from '@rolecall/protocol';
+import { posix } from 'node:path';
+import { MAX_SIBLINGS, REVISION_OF_PATHS, REVISION_OF_SIBLINGS } from '@rolecall/protocol';
+import { PATH_USERS } from '@rolecall/resources/path-users';
 import { noteApplied } from '../../store/applied/applied.ts';
 import { commit } from '../../store/core/commit.ts';
 import type { Database } from '../../store/core/database.ts';
 import { openSqlite } from '../../store/sqlite/engine.ts';
 import { jointRemovalNotes } from './joint-removals.ts';
-import { keptContentNotes } from './kept-contents.ts';
-import { missedTriggerNotes } from './missed-triggers.ts';
 import { refusedRemovals } from './refused-removals.ts';
 import { uncheckedRemovalNotes } from './unchecked-removals.ts';
 
 const OLDER = REVISION_OF_SIBLINGS - 1;
 const source = { file: 'site.ts', line: 1, column: 1 };
-const data = (remove?: string) => ({ kind: 'directory', key: '/srv/x', params: {}, remove, source });
+const at = (kind: string, path: string, more = {}, params = {}) => ({
+  kind,
+  key: path,
+  params: { path, ...params },
+  source,
+  ...more,
+});
+const data = (remove?: string, path = '/srv/x') => at('directory', path, { remove });
+const container = { kind: 'container', key: 'shop', params: { name: 'shop', volumes: ['/srv/x/db:/data'] }, source };
 const curl = { kind: 'package', key: 'curl', params: {}, source };
 
 let database: Database;
-beforeEach(async () => {
+let checks = 0;
+beforeAll(async () => {
   database = await openSqlite(':memory:');
 });
-afterEach(() => database.close());
+afterAll(() => database.close());
 
 type Resources = readonly { kind: string; key: string; action?: string; differences?: object[] }[];
 /** A role with its applied resources. If its plan's `action` is given, the run keeps only the resources in `remain`. */
@@ -30,6 +39,8 @@ type Role = {
 };
 
 async function check(revision: number, ...roles: readonly Role[]) {
+  // Each check has a host of its own, so that they can share the database.
+  const host = `host-${++checks}`;
   const catalogs = new Map<string, Buffer>();
   const store = (instance: string, resources: Resources) => {
     const content = { schema: 'rolecall/catalog/1', instance, formerly: [], undo: null, secrets: [] };
@@ -40,14 +51,14 @@ async function check(revision: number, ...roles: readonly Role[]) {
   };
   const nodes: object[] = [];
   for (const [index, { applied, action, remain, site = 's' }] of roles.entries()) {
-    const instance = `r${index}@h`;
+    const instance = `r${index}@${host}`;
     const catalog = store(instance, [...applied, ...(remain ?? [])]);
     await commit(database, noteApplied({ site, instance, catalog, after: [], run: 'r' } as never));
     const changes = (action === 'nothing' ? [] : applied).map((resource) => ({ action, differences: [], ...resource }));
     const planned = action === 'offline' ? { outcome: 'unreachable', changes: [] } : { changes };
     const isWrite = action === 'update';
     const next = isWrite ? catalog : store(instance, remain ?? []);
-    const edited = { host: 'h', job: null, formerly: [], gone: !remain, catalog: next, becomes: remain ? next : null };
+    const edited = { host, job: null, formerly: [], gone: !remain, catalog: next, becomes: remain ? next : null };
     if (action !== undefined) nodes.push({ ...edited, instance, applied: catalog, planned });
   }
   const deps = {
@@ -62,11 +73,9 @@ async function check(revision: number, ...roles: readonly Role[]) {
   const [refusal] = await refusedRemovals(deps as never, run as never);
   const notes = [
     ...(await jointRemovalNotes(deps as never, run as never)),
-    ...keptContentNotes(run as never),
-    ...(await missedTriggerNotes(deps as never, run as never)),
     ...(await uncheckedRemovalNotes(deps as never, run as never)),
   ];
-  return { refusal: refusal?.fault.message, notes: notes.map(({ note }) => note) };
+  return { refusal: refusal?.fault.message.replaceAll(host, 'h'), notes: notes.map(({ note }) => note) };
 }
 
 const ALLOWED = { refusal: undefined, notes: [] };
@@ -94,38 +103,66 @@ test('refuses if a host has more roles than a plan request can name', async () =
   const role = { applied: [curl], action: 'nothing' };
   const others = (count: number) => Array(count).fill({ applied: [], action: 'nothing' });
   expect(await check(REVISION_OF_SIBLINGS, role, role, ...others(MAX_SIBLINGS - 1))).toEqual(ALLOWED);
-  await database.close();
-  database = await openSqlite(':memory:');
   expect((await check(REVISION_OF_SIBLINGS, role, ...others(MAX_SIBLINGS), role)).refusal).toContain(
     'several roles drop package curl, and h has too many roles',
   );
 });
 
-test('warns that a rollback changes a resource of another site', async () => {
+test('warns that an agent of 0.3.0 rolls back a resource of another site', async () => {
   const roles = [
     { applied: [curl], action: 'restore' },
     { applied: [curl], site: 'late' },
   ];
   expect(await check(REVISION_OF_SIBLINGS, ...roles)).toEqual({ notes: [expect.stringContaining('in site "late"')] });
+  expect(await check(REVISION_OF_PATHS, ...roles)).toEqual(ALLOWED);
+});
+
+const nothing = [{ how: 'value', property: 'type', from: 'file', to: 'nothing' }];
+
+describe.each<[string, (path: string) => Role]>([
+  ['dropping', (path) => ({ applied: [data('always', posix.dirname(path))], action: 'remove', remain: [curl] })],
+  ['dropping a file', (path) => ({ applied: [at('file', path, {}, { content: '' })], action: 'remove', remain: [] })],
+  ['destroy', (path) => ({ applied: [data('made', posix.dirname(path))], action: 'remove' })],
+  ['an offline drop', (path) => ({ applied: [data('always', posix.dirname(path))], action: 'offline' })],
+  ['absent', (path) => ({ applied: [at('absent', path)], action: 'update', remain: [] })],
+  ['an absent above', (path) => ({ applied: [at('absent', posix.dirname(path))], action: 'update', remain: [] })],
+  ['rollback', (path) => ({ applied: [at('link', path, { differences: nothing })], action: 'restore' })],
+])('%s', (_, deleting) => {
+  test.each(PATH_USERS)('is refused for $title', async ({ resource, path }) => {
+    const { refusal } = await check(REVISION_OF_PATHS, deleting(path), { applied: [resource], site: 'late' });
+    expect(refusal).toContain(`but r1@h in site "late" declares ${resource.kind} ${resource.key} at site.ts:1:1`);
+  });
+
+  test('is allowed for a path that nothing uses', async () => {
+    expect(await check(REVISION_OF_PATHS, deleting('/srv/y/db'), { applied: [container], site: 'late' })).toEqual(
+      ALLOWED,
+    );
+  });
+});
+
+test('the refusal names the container, its role and its volume', async () => {
+  const roles = [{ applied: [data('always')], action: 'remove' }, { applied: [container] }];
+  expect((await check(REVISION_OF_PATHS, ...roles)).refusal).toBe(
+    'r0@h would delete /srv/x, but r1@h declares container shop at site.ts:1:1, which uses /srv/x/db',
+  );
+});
+
+test('a directory can be destroyed together with its container', async () => {
+  const roles = [data('always'), container].map((resource) => ({ applied: [resource], action: 'remove' }));
+  expect(await check(REVISION_OF_PATHS, ...roles)).toEqual(ALLOWED);
 });
 
 test.each([
-  [true, '/srv/x', 'r0@h would delete /srv/x, but r1@h in site "late" declares directory /srv/x at site.ts:1:1'],
-  [true, '/srv', 'r0@h would delete /srv, but r1@h in site "late" declares directory /srv/x at site.ts:1:1'],
-  [true, '/srv/x/cache', undefined],
-  [false, '/srv/x', undefined],
-])('an absent with recursive: %s at %s gives the refusal %s', async (recursive, key, expected) => {
-  const differences = [{ how: 'value', property: 'there', from: 'directory', to: 'nothing' }];
-  const absent = { kind: 'absent', key, params: { recursive }, source, differences };
-  const roles = [
-    { applied: [absent], action: 'update', remain: [] },
-    { applied: [data()], site: 'late' },
-  ];
-  expect((await check(REVISION_OF_SIBLINGS, ...roles)).refusal).toBe(expected);
+  ['a directory', data(undefined, '/srv/x/db'), {}, undefined],
+  ['a volume, on a condition', container, { onlyIf: ['true'] }, undefined],
+  ['a volume', container, {}, expect.stringContaining('declares container shop')],
+])("an absent may delete its own role's path, unless that always loses data: %s", async (_, own, more, refusal) => {
+  const role = { applied: [at('absent', '/srv/x', more)], action: 'update', remain: [own] };
+  expect(await check(REVISION_OF_PATHS, role)).toEqual({ refusal, notes: [] });
 });
 
 describe('an offline host', () => {
-  const child = { applied: [{ ...data(), key: '/srv/x/db' }] };
+  const child = { applied: [data(undefined, '/srv/x/db')] };
 
   test('may not delete a directory that holds a declared path', async () => {
     const { refusal } = await check(REVISION_OF_SIBLINGS, { applied: [data('always')], action: 'offline' }, child);
@@ -133,7 +170,7 @@ describe('an offline host', () => {
   });
 
   test('may not get a recursive absent that holds a declared path', async () => {
-    const remain = [{ kind: 'absent', key: '/srv/x', params: { recursive: true }, source }];
+    const remain = [at('absent', '/srv/x', {}, { recursive: true })];
     const { refusal } = await check(OLDER, { applied: [], action: 'offline', remain }, child);
     expect(refusal).toContain('r0@h would delete /srv/x, but r1@h');
   });
@@ -148,83 +185,45 @@ describe('an offline host', () => {
   });
 });
 
-const watcher = (kind: string, key: string, params: object) => ({ kind, key, params, source });
+describe("a resource that another role's service watches", () => {
+  const shared = at('file', '/etc/ca', {}, { content: 'new' });
+  const web = { kind: 'service', key: 'web', params: { reloadOn: ['file:/etc/ca'] }, source };
 
-describe('a watched resource that several roles change', () => {
-  const shared = watcher('file', '/etc/ca', { content: 'new' });
-  const web = watcher('service', 'web', { reloadOn: ['file:/etc/ca', 'file:/etc/own'] });
-  const changing = (applied: Resources, ...remain: Resources) => ({ applied, action: 'update', remain });
-
-  test('gets a warning', async () => {
-    expect(await check(REVISION_OF_SIBLINGS, changing([shared], web), changing([shared]))).toEqual({
-      notes: [expect.stringContaining('several roles change file /etc/ca, so that may not trigger service web')],
+  test.each(['update', 'remove'])('gets a warning only with an agent of 0.3.0, on %s', async (action) => {
+    const roles = [shared, web].map((resource, index) => ({ applied: [resource], action: index ? 'nothing' : action }));
+    expect(await check(REVISION_OF_SIBLINGS, ...roles)).toEqual({
+      notes: [expect.stringContaining('the agent is too old to trigger service web')],
     });
+    expect(await check(REVISION_OF_PATHS, ...roles)).toEqual(ALLOWED);
   });
 
-  const part = { ...shared, params: { lines: [] } };
-  test.each([
-    ['every role has the watcher', changing([shared], web), changing([shared], web)],
-    ['another change triggers it', changing([shared, { ...shared, key: '/etc/own' }], web), changing([shared])],
-    ['the service is new', changing([shared, { ...web, action: 'create' }]), changing([shared])],
-    ['each role writes a part', changing([part], web), changing([part])],
-  ])('gets none if %s', async (_, ...roles) => {
-    expect(await check(REVISION_OF_SIBLINGS, ...roles)).toEqual(ALLOWED);
-  });
-});
-
-describe('a watched resource that several roles drop', () => {
-  const web = watcher('service', 'web', { restartOn: ['package:curl'], restart: 'later' });
-  const dropping = (...remain: Resources) => ({ applied: [curl], action: 'remove', remain });
-
-  test.each([REVISION_OF_SIBLINGS, OLDER])(
-    'warns about each watcher that some role lacks (revision %d)',
-    async (revision) => {
-      const commands = [
-        watcher('command', 'index', { runOn: ['package:curl'] }),
-        watcher('command', 'other', { runOn: ['file:/x'] }),
-      ];
-      const { notes } = await check(revision, dropping(web), dropping(...commands));
-      expect(notes.filter((note) => note.includes('trigger'))).toEqual([
-        'warning: on h, several roles drop package curl, so that may not trigger service web. Restart or reload it yourself once the apply has succeeded',
-        expect.stringContaining('may not trigger command index. Run it'),
-      ]);
-    },
-  );
-
-  test('is silent if every role has the watcher', async () => {
-    expect(await check(REVISION_OF_SIBLINGS, dropping(web), dropping(web))).toEqual(ALLOWED);
-  });
-
-  test('is silent if the watcher is dropped too', async () => {
-    expect(await check(REVISION_OF_SIBLINGS, { ...dropping(), applied: [curl, web] }, dropping())).toEqual(ALLOWED);
+  test('gets none if the writing role triggers it too', async () => {
+    const role = { applied: [shared, web], action: 'update', remain: [] };
+    expect(await check(REVISION_OF_SIBLINGS, role, role)).toEqual(ALLOWED);
   });
 });
 
 describe('a kept resource inside a deleted directory', () => {
-  const child = (remove?: string) => ({ ...data(remove), key: '/srv/x/db', action: 'keep' });
+  const child = (remove?: string) => ({ ...data(remove, '/srv/x/db'), action: 'keep' });
   const parent = (...others: Role['applied']) => ({ applied: [data('always'), ...others], action: 'remove' });
 
   test('is refused if it belongs to another role', async () => {
-    const { refusal } = await check(REVISION_OF_SIBLINGS, parent(), { applied: [child()], action: 'keep' });
-    expect(refusal).toBe('r0@h would delete /srv/x, including directory /srv/x/db, which r1@h keeps');
+    const { refusal } = await check(REVISION_OF_PATHS, parent(), { applied: [child()], action: 'keep' });
+    expect(refusal).toBe('r0@h would delete /srv/x, but r1@h keeps directory /srv/x/db');
   });
 
-  test("is refused if it has remove: 'keep'", async () => {
-    expect((await check(REVISION_OF_SIBLINGS, parent(child('keep')))).refusal).toContain(
-      'including directory /srv/x/db',
+  test.each([
+    ["has remove: 'keep'", REVISION_OF_PATHS, child('keep')],
+    ['is a container', REVISION_OF_PATHS, { ...container, action: 'keep' }],
+    ['is only listed as kept because the agent is old', REVISION_OF_SIBLINGS, child()],
+  ])('is refused if it %s', async (_, revision, kept) => {
+    expect((await check(revision, parent(kept))).refusal).toContain(`r0@h keeps ${kept.kind} ${kept.key}`);
+  });
+
+  test('is allowed behind a link that is removed', async () => {
+    expect(await check(REVISION_OF_PATHS, { applied: [at('link', '/srv/x'), child()], action: 'remove' })).toEqual(
+      ALLOWED,
     );
-  });
-
-  test('is counted once there are too many to name', async () => {
-    const children = Array.from({ length: 23 }, (_, index) => ({ ...child(), key: `/srv/x/${index}` }));
-    const { notes } = await check(REVISION_OF_SIBLINGS, parent(...children));
-    expect(notes.slice(20)).toEqual([expect.stringContaining('(3 more)')]);
-  });
-
-  test('otherwise gets a warning', async () => {
-    expect(await check(REVISION_OF_SIBLINGS, parent(child()))).toEqual({
-      notes: ['warning: directory /srv/x/db is listed as kept, but is deleted with /srv/x'],
-    });
   });
 });
 
@@ -241,7 +240,7 @@ describe('with an older agent', () => {
 
   test('warns that it deletes a directory unchecked', async () => {
     const differences = [{ how: 'value', property: 'there', from: 'directory', to: 'nothing' }];
-    const absent = { kind: 'absent', key: '/srv/old', params: {}, source, action: 'update', differences };
+    const absent = at('absent', '/srv/old', { action: 'update', differences });
     expect(await check(OLDER, { applied: [data('always'), curl, absent], action: 'remove' })).toEqual({
       notes: [expect.stringContaining('deleting /srv/x empties a mount'), expect.stringContaining('deleting /srv/old')],
     });

@@ -7,7 +7,6 @@ import {
   MAX_SIBLINGS,
   REVISION_OF_SIBLINGS,
   type RunEventOf,
-  type Sha256,
 } from '@rolecall/protocol';
 import { isProgramDirectory } from '@rolecall/protocol/host-programs';
 import { resourceId } from '@rolecall/protocol/id-parts';
@@ -21,10 +20,10 @@ import type { RunState } from '../state/state.ts';
 import { hostInstances } from './host-instances.ts';
 
 export type Deps = Pick<Services, 'database' | 'blobs' | 'hub'>;
-export type Declaration = CatalogResource & { readonly by: InstanceId; readonly catalog: Sha256 };
+type Declaration = CatalogResource & { readonly by: InstanceId };
 
 const LEAVES_NOTHING = /^(absent|assert|command|exclusive|liveSettings|packageUpdates|reboot|unmanaged|wait)$/;
-const UPGRADE = 'controller hosts upgrade';
+export const UPGRADE = 'controller hosts upgrade';
 
 export const idOf = ({ kind, key }: Pick<CatalogResource, 'kind' | 'key'>): string => resourceId(kind, key);
 const deletesData = ({ remove }: CatalogResource): boolean => remove === 'always' || remove === 'made';
@@ -32,8 +31,8 @@ const isRemovedByDefault = ({ kind, remove }: CatalogResource): boolean =>
   remove !== 'keep' && kinds[kind as string as KnownKind]?.holdsData !== true;
 export const isRemoved = (dropped: CatalogResource): boolean => deletesData(dropped) || isRemovedByDefault(dropped);
 
-export const hasOlderAgent = ({ hub }: Deps, host: HostName): boolean =>
-  (hub.revisionOf(host) ?? REVISION_OF_SIBLINGS) < REVISION_OF_SIBLINGS;
+export const hasOlderAgent = ({ hub }: Deps, host: HostName, revision = REVISION_OF_SIBLINGS): boolean =>
+  (hub.revisionOf(host) ?? revision) < revision;
 
 /** Whether the host has more instances than `siblingsOf` can send to its agent. */
 function isCrowded(run: RunState, host: HostName): boolean {
@@ -43,18 +42,14 @@ function isCrowded(run: RunState, host: HostName): boolean {
 }
 
 /** Returns the previous declarations of each resource that several instances drop, and that none declares afterwards. */
-export async function jointDrops(
-  { database, blobs }: Deps,
-  run: RunState,
-  host: HostName,
-): Promise<readonly Declaration[][]> {
+async function jointDrops({ database, blobs }: Deps, run: RunState, host: HostName): Promise<readonly Declaration[][]> {
   const edited = run.instances.onHost(host).filter(({ job, applied, becomes }) => job === null && applied !== becomes);
   if (edited.length < 2 || run.created?.intent.is === 'undo') return [];
   const { before, after } = await hostInstances(database, run, host);
   const former = await flatMapAsync(
     before.filter(({ catalog }) => after.every((other) => other.catalog !== catalog)),
     async ({ instance, catalog }) =>
-      (await resourcesIn(blobs, catalog)).map((resource) => ({ ...resource, by: instance, catalog })),
+      (await resourcesIn(blobs, catalog)).map((resource) => ({ ...resource, by: instance })),
   );
   const shared = [...Map.groupBy(former, idOf)].filter(([, all]) => all.length > 1 && !all.some(isProgramDirectory));
   if (shared.length === 0) return [];

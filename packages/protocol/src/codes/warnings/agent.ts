@@ -52,6 +52,11 @@ export const AGENT_WARNINGS = {
       'A rollback cannot restore part of the previous state, because it was not saved or is no longer available.',
     hint: 'restore that part yourself if you need it',
   },
+  pending_trigger: {
+    meaning:
+      "A change triggers another role's service or command, which has secrets, `onlyIf` or `guardWrites`. It stays pending until that role is next applied.",
+    hint: 'apply that role afterwards',
+  },
   runs_on_every_apply: {
     meaning: 'A command with `changesNothing` runs on every apply, and is not listed as a change.',
     hint: 'add `unless` or `creates` if it need not always run',

@@ -1,7 +1,7 @@
 // Made from the zod schemas by build/generate.ts: change those, then run `npm run generate`.
 "use strict";
 export const toAgent = validate20;
-const schema31 = {"oneOf":{"0":{"properties":{"type":0,"revision":0,"host":0,"acknowledged":0,"factsHash":0,"packagesHash":0,"detailsHash":0,"sourcesHash":0,"term":0,"addresses":0,"standbys":0,"heartbeatMs":0,"spreadMs":0,"time":0}},"3":{"properties":{"type":0,"id":0,"instance":0,"catalog":0,"sealed":0,"simulate":0,"unapproved":0,"applied":0,"siblings":0,"packages":0,"exclusive":0}},"4":{"properties":{"type":0,"assignment":0,"catalog":0,"sealed":0,"term":0,"notAfter":0,"preparation":0,"packages":0,"exclusive":0,"checks":0}}}};
+const schema31 = {"oneOf":{"0":{"properties":{"type":0,"revision":0,"host":0,"acknowledged":0,"factsHash":0,"packagesHash":0,"detailsHash":0,"sourcesHash":0,"term":0,"addresses":0,"standbys":0,"heartbeatMs":0,"spreadMs":0,"time":0}},"3":{"properties":{"type":0,"id":0,"instance":0,"catalog":0,"sealed":0,"simulate":0,"unapproved":0,"applied":0,"siblings":0,"packages":0,"exclusive":0}},"4":{"properties":{"type":0,"assignment":0,"catalog":0,"sealed":0,"term":0,"notAfter":0,"preparation":0,"packages":0,"exclusive":0,"checks":0,"siblings":0}}}};
 const func1 = Object.prototype.hasOwnProperty;
 const pattern4 = new RegExp("^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$", "u");
 const pattern5 = new RegExp("^[0-9a-f]{64}$", "u");
@@ -10,10 +10,10 @@ const pattern11 = new RegExp("^[a-z][a-z0-9-]{0,62}(\\.[a-z][a-z0-9-]{0,40})?@[a
 const pattern13 = new RegExp("^[A-Za-z0-9._-]+(\\/[A-Za-z0-9._-]+)*$", "u");
 const pattern14 = new RegExp("^$|^(?:[0-9a-zA-Z+/]{4})*(?:(?:[0-9a-zA-Z+/]{2}==)|(?:[0-9a-zA-Z+/]{3}=))?$", "u");
 const pattern19 = new RegExp("^[0-9a-z-]{4,40}\\/[a-z0-9.-]{1,110}@[a-z0-9-]{1,63}\\/(prepare|stage|drain|converge|undrain|job)\\/[0-9]{1,6}$", "u");
-const pattern26 = new RegExp("^https?:\\/\\/[^\\s/?#][^\\s]*$", "u");
-const pattern27 = new RegExp("^[A-Za-z0-9_.:-]{1,260}$", "u");
-const pattern28 = new RegExp("^[a-z_][a-z0-9_-]{0,31}$", "u");
-const pattern32 = new RegExp("^[0-9a-f]{12}$", "u");
+const pattern29 = new RegExp("^https?:\\/\\/[^\\s/?#][^\\s]*$", "u");
+const pattern30 = new RegExp("^[A-Za-z0-9_.:-]{1,260}$", "u");
+const pattern31 = new RegExp("^[a-z_][a-z0-9_-]{0,31}$", "u");
+const pattern35 = new RegExp("^[0-9a-f]{12}$", "u");
 
 function validate20(data, {instancePath=""}={}){
 let vErrors = null;
@@ -2359,6 +2359,134 @@ var valid27 = _errs228 === errors;
 else {
 var valid27 = true;
 }
+if(valid27){
+if(data.siblings !== undefined){
+let data95 = data.siblings;
+const _errs237 = errors;
+if(true){
+if(isArray(data95)){
+if(data95.length > 500){
+return refuse(validate20, instancePath+path27, 29);
+}
+else {
+var valid47 = true;
+const len18 = data95.length;
+for(let i18=0; i18<len18; i18++){
+let data96 = data95[i18];
+const _errs239 = errors;
+if(true){
+if(isTable(data96)){
+let missing19;
+if(((data96.instance === undefined) && (missing19 = "instance")) || ((data96.catalog === undefined) && (missing19 = "catalog"))){
+return refuse(validate20, instancePath+path28 + i18, lacking(missing19));
+}
+else {
+const _errs241 = errors;
+for(const key19 in data96){
+if(!((((key19 === "instance") || (key19 === "catalog")) || (key19 === "applied")) || (key19 === "due"))){
+return refuse(validate20, instancePath+path28 + i18, 0);
+break;
+}
+}
+if(_errs241 === errors){
+if(data96.instance !== undefined){
+let data97 = data96.instance;
+const _errs242 = errors;
+if(true){
+if(isString(data97)){
+if(!pattern11.test(data97)){
+return refuse(validate20, instancePath+path28 + i18+path18, 22);
+}
+}
+else {
+return refuse(validate20, instancePath+path28 + i18+path18, 1);
+}
+}
+var valid48 = _errs242 === errors;
+}
+else {
+var valid48 = true;
+}
+if(valid48){
+if(data96.catalog !== undefined){
+let data98 = data96.catalog;
+const _errs244 = errors;
+if(true){
+if(isString(data98)){
+if(!pattern5.test(data98)){
+return refuse(validate20, instancePath+path28 + i18+path19, 8);
+}
+}
+else {
+return refuse(validate20, instancePath+path28 + i18+path19, 1);
+}
+}
+var valid48 = _errs244 === errors;
+}
+else {
+var valid48 = true;
+}
+if(valid48){
+if(data96.applied !== undefined){
+let data99 = data96.applied;
+const _errs246 = errors;
+if(true){
+if(isString(data99)){
+if(!pattern5.test(data99)){
+return refuse(validate20, instancePath+path28 + i18+path26, 8);
+}
+}
+else {
+return refuse(validate20, instancePath+path28 + i18+path26, 1);
+}
+}
+var valid48 = _errs246 === errors;
+}
+else {
+var valid48 = true;
+}
+if(valid48){
+if(data96.due !== undefined){
+let data100 = data96.due;
+const _errs248 = errors;
+if(typeof data100 !== "boolean"){
+return refuse(validate20, instancePath+path28 + i18+path56, 28);
+}
+if(true !== data100){
+return refuse(validate20, instancePath+path28 + i18+path56, 2);
+}
+var valid48 = _errs248 === errors;
+}
+else {
+var valid48 = true;
+}
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+path28 + i18, 18);
+}
+}
+var valid47 = _errs239 === errors;
+if(!valid47){
+break;
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+path27, 14);
+}
+}
+var valid27 = _errs237 === errors;
+}
+else {
+var valid27 = true;
+}
+}
 }
 }
 }
@@ -2380,43 +2508,43 @@ props0 = true;
 }
 }
 else if(tag0 === "cancel"){
-const _errs237 = errors;
+const _errs250 = errors;
 if(true){
 if(isTable(data)){
-let missing19;
-if(((data.type === undefined) && (missing19 = "type")) || ((data.assignment === undefined) && (missing19 = "assignment"))){
-return refuse(validate20, instancePath, lacking(missing19));
+let missing20;
+if(((data.type === undefined) && (missing20 = "type")) || ((data.assignment === undefined) && (missing20 = "assignment"))){
+return refuse(validate20, instancePath, lacking(missing20));
 }
 else {
-const _errs239 = errors;
-for(const key19 in data){
-if(!(((key19 === "type") || (key19 === "assignment")) || (key19 === "kill"))){
+const _errs252 = errors;
+for(const key20 in data){
+if(!(((key20 === "type") || (key20 === "assignment")) || (key20 === "kill"))){
 return refuse(validate20, instancePath, 0);
 break;
 }
 }
-if(_errs239 === errors){
+if(_errs252 === errors){
 if(data.type !== undefined){
-let data95 = data.type;
-const _errs240 = errors;
-if(!isString(data95)){
+let data101 = data.type;
+const _errs253 = errors;
+if(!isString(data101)){
 return refuse(validate20, instancePath+path0, 1);
 }
-if("cancel" !== data95){
+if("cancel" !== data101){
 return refuse(validate20, instancePath+path0, 2);
 }
-var valid48 = _errs240 === errors;
+var valid50 = _errs253 === errors;
 }
 else {
-var valid48 = true;
+var valid50 = true;
 }
-if(valid48){
+if(valid50){
 if(data.assignment !== undefined){
-let data96 = data.assignment;
-const _errs242 = errors;
+let data102 = data.assignment;
+const _errs255 = errors;
 if(true){
-if(isString(data96)){
-if(!pattern19.test(data96)){
+if(isString(data102)){
+if(!pattern19.test(data102)){
 return refuse(validate20, instancePath+path42, 35);
 }
 }
@@ -2424,21 +2552,21 @@ else {
 return refuse(validate20, instancePath+path42, 1);
 }
 }
-var valid48 = _errs242 === errors;
+var valid50 = _errs255 === errors;
 }
 else {
-var valid48 = true;
+var valid50 = true;
 }
-if(valid48){
+if(valid50){
 if(data.kill !== undefined){
-const _errs244 = errors;
+const _errs257 = errors;
 if(typeof data.kill !== "boolean"){
 return refuse(validate20, instancePath+"/kill", 28);
 }
-var valid48 = _errs244 === errors;
+var valid50 = _errs257 === errors;
 }
 else {
-var valid48 = true;
+var valid50 = true;
 }
 }
 }
@@ -2454,47 +2582,47 @@ props0 = true;
 }
 }
 else if(tag0 === "question"){
-const _errs246 = errors;
+const _errs259 = errors;
 if(true){
 if(isTable(data)){
-let missing20;
-if(((((data.type === undefined) && (missing20 = "type")) || ((data.id === undefined) && (missing20 = "id"))) || ((data.asks === undefined) && (missing20 = "asks"))) || ((data.sealed === undefined) && (missing20 = "sealed"))){
-return refuse(validate20, instancePath, lacking(missing20));
+let missing21;
+if(((((data.type === undefined) && (missing21 = "type")) || ((data.id === undefined) && (missing21 = "id"))) || ((data.asks === undefined) && (missing21 = "asks"))) || ((data.sealed === undefined) && (missing21 = "sealed"))){
+return refuse(validate20, instancePath, lacking(missing21));
 }
 else {
-const _errs248 = errors;
-for(const key20 in data){
-if(!((((key20 === "type") || (key20 === "id")) || (key20 === "asks")) || (key20 === "sealed"))){
+const _errs261 = errors;
+for(const key21 in data){
+if(!((((key21 === "type") || (key21 === "id")) || (key21 === "asks")) || (key21 === "sealed"))){
 return refuse(validate20, instancePath, 0);
 break;
 }
 }
-if(_errs248 === errors){
+if(_errs261 === errors){
 if(data.type !== undefined){
-let data98 = data.type;
-const _errs249 = errors;
-if(!isString(data98)){
+let data104 = data.type;
+const _errs262 = errors;
+if(!isString(data104)){
 return refuse(validate20, instancePath+path0, 1);
 }
-if("question" !== data98){
+if("question" !== data104){
 return refuse(validate20, instancePath+path0, 2);
 }
-var valid50 = _errs249 === errors;
+var valid52 = _errs262 === errors;
 }
 else {
-var valid50 = true;
+var valid52 = true;
 }
-if(valid50){
+if(valid52){
 if(data.id !== undefined){
-let data99 = data.id;
-const _errs251 = errors;
+let data105 = data.id;
+const _errs264 = errors;
 if(true){
-if(isString(data99)){
-if(isLonger(data99, 64)){
+if(isString(data105)){
+if(isLonger(data105, 64)){
 return refuse(validate20, instancePath+path17, 20);
 }
 else {
-if(data99.length < 1){
+if(data105.length < 1){
 return refuse(validate20, instancePath+path17, 21);
 }
 }
@@ -2503,194 +2631,62 @@ else {
 return refuse(validate20, instancePath+path17, 1);
 }
 }
-var valid50 = _errs251 === errors;
+var valid52 = _errs264 === errors;
 }
 else {
-var valid50 = true;
+var valid52 = true;
 }
-if(valid50){
+if(valid52){
 if(data.asks !== undefined){
-let data100 = data.asks;
-const _errs253 = errors;
+let data106 = data.asks;
+const _errs266 = errors;
 if(true){
-if(isArray(data100)){
-if(data100.length > 64){
-return refuse(validate20, instancePath+path56, 40);
+if(isArray(data106)){
+if(data106.length > 64){
+return refuse(validate20, instancePath+path57, 40);
 }
 else {
-if(data100.length < 1){
-return refuse(validate20, instancePath+path56, 41);
+if(data106.length < 1){
+return refuse(validate20, instancePath+path57, 41);
 }
 else {
-var valid51 = true;
-const len18 = data100.length;
-for(let i18=0; i18<len18; i18++){
-let data101 = data100[i18];
-const _errs255 = errors;
+var valid53 = true;
+const len19 = data106.length;
+for(let i19=0; i19<len19; i19++){
+let data107 = data106[i19];
+const _errs268 = errors;
 if(true){
-if(isTable(data101)){
-const tag1 = data101.ask;
+if(isTable(data107)){
+const tag1 = data107.ask;
 if(typeof tag1 == "string"){
 if(tag1 === "tcp"){
-const _errs258 = errors;
+const _errs271 = errors;
 if(true){
-if(isTable(data101)){
-if(data101.timeoutMs === undefined){
-data101.timeoutMs = 5000;
-}
-let missing21;
-if(((data101.ask === undefined) && (missing21 = "ask")) || ((data101.port === undefined) && (missing21 = "port"))){
-return refuse(validate20, instancePath+path57 + i18, lacking(missing21));
-}
-else {
-const _errs260 = errors;
-for(const key21 in data101){
-if(!((((key21 === "ask") || (key21 === "host")) || (key21 === "port")) || (key21 === "timeoutMs"))){
-return refuse(validate20, instancePath+path57 + i18, 0);
-break;
-}
-}
-if(_errs260 === errors){
-if(data101.ask !== undefined){
-let data102 = data101.ask;
-const _errs261 = errors;
-if(!isString(data102)){
-return refuse(validate20, instancePath+path57 + i18+path58, 1);
-}
-if("tcp" !== data102){
-return refuse(validate20, instancePath+path57 + i18+path58, 2);
-}
-var valid54 = _errs261 === errors;
-}
-else {
-var valid54 = true;
-}
-if(valid54){
-if(data101.host !== undefined){
-let data103 = data101.host;
-const _errs263 = errors;
-if(true){
-if(isString(data103)){
-if(isLonger(data103, 255)){
-return refuse(validate20, instancePath+path57 + i18+path2, 42);
-}
-}
-else {
-return refuse(validate20, instancePath+path57 + i18+path2, 1);
-}
-}
-var valid54 = _errs263 === errors;
-}
-else {
-var valid54 = true;
-}
-if(valid54){
-if(data101.port !== undefined){
-let data104 = data101.port;
-const _errs265 = errors;
-if(!(isInteger(data104))){
-return refuse(validate20, instancePath+path57 + i18+path59, 3);
-}
-if(errors === _errs265){
-if(isNumber(data104)){
-if(data104 > 65535 || isNaN(data104)){
-return refuse(validate20, instancePath+path57 + i18+path59, 43);
-}
-else {
-if(data104 < 1 || isNaN(data104)){
-return refuse(validate20, instancePath+path57 + i18+path59, 5);
-}
-}
-}
-}
-var valid54 = _errs265 === errors;
-}
-else {
-var valid54 = true;
-}
-if(valid54){
-let data105 = data101.timeoutMs;
-const _errs267 = errors;
-if(!(isInteger(data105))){
-return refuse(validate20, instancePath+path57 + i18+path60, 3);
-}
-if(errors === _errs267){
-if(isNumber(data105)){
-if(data105 > 60000 || isNaN(data105)){
-return refuse(validate20, instancePath+path57 + i18+path60, 44);
-}
-else {
-if(data105 < 100 || isNaN(data105)){
-return refuse(validate20, instancePath+path57 + i18+path60, 45);
-}
-}
-}
-}
-var valid54 = _errs267 === errors;
-}
-}
-}
-}
-}
-}
-else {
-return refuse(validate20, instancePath+path57 + i18, 18);
-}
-}
-var props1 = true;
-}
-else if(tag1 === "http"){
-const _errs269 = errors;
-if(true){
-if(isTable(data101)){
-if(data101.timeoutMs === undefined){
-data101.timeoutMs = 5000;
+if(isTable(data107)){
+if(data107.timeoutMs === undefined){
+data107.timeoutMs = 5000;
 }
 let missing22;
-if(((data101.ask === undefined) && (missing22 = "ask")) || ((data101.url === undefined) && (missing22 = "url"))){
-return refuse(validate20, instancePath+path57 + i18, lacking(missing22));
+if(((data107.ask === undefined) && (missing22 = "ask")) || ((data107.port === undefined) && (missing22 = "port"))){
+return refuse(validate20, instancePath+path58 + i19, lacking(missing22));
 }
 else {
-const _errs271 = errors;
-for(const key22 in data101){
-if(!((((key22 === "ask") || (key22 === "url")) || (key22 === "headers")) || (key22 === "timeoutMs"))){
-return refuse(validate20, instancePath+path57 + i18, 0);
+const _errs273 = errors;
+for(const key22 in data107){
+if(!((((key22 === "ask") || (key22 === "host")) || (key22 === "port")) || (key22 === "timeoutMs"))){
+return refuse(validate20, instancePath+path58 + i19, 0);
 break;
 }
 }
-if(_errs271 === errors){
-if(data101.ask !== undefined){
-let data106 = data101.ask;
-const _errs272 = errors;
-if(!isString(data106)){
-return refuse(validate20, instancePath+path57 + i18+path58, 1);
-}
-if("http" !== data106){
-return refuse(validate20, instancePath+path57 + i18+path58, 2);
-}
-var valid56 = _errs272 === errors;
-}
-else {
-var valid56 = true;
-}
-if(valid56){
-if(data101.url !== undefined){
-let data107 = data101.url;
+if(_errs273 === errors){
+if(data107.ask !== undefined){
+let data108 = data107.ask;
 const _errs274 = errors;
-if(true){
-if(isString(data107)){
-if(!pattern26.test(data107)){
-return refuse(validate20, instancePath+path57 + i18+path61, 46);
+if(!isString(data108)){
+return refuse(validate20, instancePath+path58 + i19+path59, 1);
 }
-else {
-if(isLonger(data107, 2048)){
-return refuse(validate20, instancePath+path57 + i18+path61, 47);
-}
-}
-}
-else {
-return refuse(validate20, instancePath+path57 + i18+path61, 1);
-}
+if("tcp" !== data108){
+return refuse(validate20, instancePath+path58 + i19+path59, 2);
 }
 var valid56 = _errs274 === errors;
 }
@@ -2698,57 +2694,17 @@ else {
 var valid56 = true;
 }
 if(valid56){
-if(data101.headers !== undefined){
-let data108 = data101.headers;
+if(data107.host !== undefined){
+let data109 = data107.host;
 const _errs276 = errors;
 if(true){
-if(isTable(data108)){
-const _errs278 = errors;
-for(const key23 in data108){
-if(!((key23 === "Host") || (key23 === "X-Forwarded-Proto"))){
-return refuse(validate20, instancePath+path57 + i18+path62, 0);
-break;
-}
-}
-if(_errs278 === errors){
-if(data108.Host !== undefined){
-let data109 = data108.Host;
-const _errs279 = errors;
-if(true){
 if(isString(data109)){
-if(!pattern27.test(data109)){
-return refuse(validate20, instancePath+path57 + i18+path63, 48);
+if(isLonger(data109, 255)){
+return refuse(validate20, instancePath+path58 + i19+path2, 42);
 }
 }
 else {
-return refuse(validate20, instancePath+path57 + i18+path63, 1);
-}
-}
-var valid57 = _errs279 === errors;
-}
-else {
-var valid57 = true;
-}
-if(valid57){
-if(data108["X-Forwarded-Proto"] !== undefined){
-let data110 = data108["X-Forwarded-Proto"];
-const _errs281 = errors;
-if(!isString(data110)){
-return refuse(validate20, instancePath+path57 + i18+"/headers/X-Forwarded-Proto", 1);
-}
-if(!((data110 === "http") || (data110 === "https"))){
-return refuse(validate20, instancePath+path57 + i18+"/headers/X-Forwarded-Proto", 49);
-}
-var valid57 = _errs281 === errors;
-}
-else {
-var valid57 = true;
-}
-}
-}
-}
-else {
-return refuse(validate20, instancePath+path57 + i18+path62, 18);
+return refuse(validate20, instancePath+path58 + i19+path2, 1);
 }
 }
 var valid56 = _errs276 === errors;
@@ -2757,24 +2713,48 @@ else {
 var valid56 = true;
 }
 if(valid56){
-let data111 = data101.timeoutMs;
-const _errs283 = errors;
-if(!(isInteger(data111))){
-return refuse(validate20, instancePath+path57 + i18+path60, 3);
+if(data107.port !== undefined){
+let data110 = data107.port;
+const _errs278 = errors;
+if(!(isInteger(data110))){
+return refuse(validate20, instancePath+path58 + i19+path60, 3);
 }
-if(errors === _errs283){
+if(errors === _errs278){
+if(isNumber(data110)){
+if(data110 > 65535 || isNaN(data110)){
+return refuse(validate20, instancePath+path58 + i19+path60, 43);
+}
+else {
+if(data110 < 1 || isNaN(data110)){
+return refuse(validate20, instancePath+path58 + i19+path60, 5);
+}
+}
+}
+}
+var valid56 = _errs278 === errors;
+}
+else {
+var valid56 = true;
+}
+if(valid56){
+let data111 = data107.timeoutMs;
+const _errs280 = errors;
+if(!(isInteger(data111))){
+return refuse(validate20, instancePath+path58 + i19+path61, 3);
+}
+if(errors === _errs280){
 if(isNumber(data111)){
 if(data111 > 60000 || isNaN(data111)){
-return refuse(validate20, instancePath+path57 + i18+path60, 44);
+return refuse(validate20, instancePath+path58 + i19+path61, 44);
 }
 else {
 if(data111 < 100 || isNaN(data111)){
-return refuse(validate20, instancePath+path57 + i18+path60, 45);
+return refuse(validate20, instancePath+path58 + i19+path61, 45);
 }
 }
 }
 }
-var valid56 = _errs283 === errors;
+var valid56 = _errs280 === errors;
 }
 }
 }
@@ -2782,7 +2762,155 @@ var valid56 = _errs283 === errors;
 }
 }
 else {
-return refuse(validate20, instancePath+path57 + i18, 18);
+return refuse(validate20, instancePath+path58 + i19, 18);
+}
+}
+var props1 = true;
+}
+else if(tag1 === "http"){
+const _errs282 = errors;
+if(true){
+if(isTable(data107)){
+if(data107.timeoutMs === undefined){
+data107.timeoutMs = 5000;
+}
+let missing23;
+if(((data107.ask === undefined) && (missing23 = "ask")) || ((data107.url === undefined) && (missing23 = "url"))){
+return refuse(validate20, instancePath+path58 + i19, lacking(missing23));
+}
+else {
+const _errs284 = errors;
+for(const key23 in data107){
+if(!((((key23 === "ask") || (key23 === "url")) || (key23 === "headers")) || (key23 === "timeoutMs"))){
+return refuse(validate20, instancePath+path58 + i19, 0);
+break;
+}
+}
+if(_errs284 === errors){
+if(data107.ask !== undefined){
+let data112 = data107.ask;
+const _errs285 = errors;
+if(!isString(data112)){
+return refuse(validate20, instancePath+path58 + i19+path59, 1);
+}
+if("http" !== data112){
+return refuse(validate20, instancePath+path58 + i19+path59, 2);
+}
+var valid58 = _errs285 === errors;
+}
+else {
+var valid58 = true;
+}
+if(valid58){
+if(data107.url !== undefined){
+let data113 = data107.url;
+const _errs287 = errors;
+if(true){
+if(isString(data113)){
+if(!pattern29.test(data113)){
+return refuse(validate20, instancePath+path58 + i19+path62, 46);
+}
+else {
+if(isLonger(data113, 2048)){
+return refuse(validate20, instancePath+path58 + i19+path62, 47);
+}
+}
+}
+else {
+return refuse(validate20, instancePath+path58 + i19+path62, 1);
+}
+}
+var valid58 = _errs287 === errors;
+}
+else {
+var valid58 = true;
+}
+if(valid58){
+if(data107.headers !== undefined){
+let data114 = data107.headers;
+const _errs289 = errors;
+if(true){
+if(isTable(data114)){
+const _errs291 = errors;
+for(const key24 in data114){
+if(!((key24 === "Host") || (key24 === "X-Forwarded-Proto"))){
+return refuse(validate20, instancePath+path58 + i19+path63, 0);
+break;
+}
+}
+if(_errs291 === errors){
+if(data114.Host !== undefined){
+let data115 = data114.Host;
+const _errs292 = errors;
+if(true){
+if(isString(data115)){
+if(!pattern30.test(data115)){
+return refuse(validate20, instancePath+path58 + i19+path64, 48);
+}
+}
+else {
+return refuse(validate20, instancePath+path58 + i19+path64, 1);
+}
+}
+var valid59 = _errs292 === errors;
+}
+else {
+var valid59 = true;
+}
+if(valid59){
+if(data114["X-Forwarded-Proto"] !== undefined){
+let data116 = data114["X-Forwarded-Proto"];
+const _errs294 = errors;
+if(!isString(data116)){
+return refuse(validate20, instancePath+path58 + i19+"/headers/X-Forwarded-Proto", 1);
+}
+if(!((data116 === "http") || (data116 === "https"))){
+return refuse(validate20, instancePath+path58 + i19+"/headers/X-Forwarded-Proto", 49);
+}
+var valid59 = _errs294 === errors;
+}
+else {
+var valid59 = true;
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+path58 + i19+path63, 18);
+}
+}
+var valid58 = _errs289 === errors;
+}
+else {
+var valid58 = true;
+}
+if(valid58){
+let data117 = data107.timeoutMs;
+const _errs296 = errors;
+if(!(isInteger(data117))){
+return refuse(validate20, instancePath+path58 + i19+path61, 3);
+}
+if(errors === _errs296){
+if(isNumber(data117)){
+if(data117 > 60000 || isNaN(data117)){
+return refuse(validate20, instancePath+path58 + i19+path61, 44);
+}
+else {
+if(data117 < 100 || isNaN(data117)){
+return refuse(validate20, instancePath+path58 + i19+path61, 45);
+}
+}
+}
+}
+var valid58 = _errs296 === errors;
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+path58 + i19, 18);
 }
 }
 if(props1 !== true){
@@ -2790,69 +2918,69 @@ props1 = true;
 }
 }
 else if(tag1 === "file"){
-const _errs285 = errors;
+const _errs298 = errors;
 if(true){
-if(isTable(data101)){
-let missing23;
-if(((data101.ask === undefined) && (missing23 = "ask")) || ((data101.path === undefined) && (missing23 = "path"))){
-return refuse(validate20, instancePath+path57 + i18, lacking(missing23));
+if(isTable(data107)){
+let missing24;
+if(((data107.ask === undefined) && (missing24 = "ask")) || ((data107.path === undefined) && (missing24 = "path"))){
+return refuse(validate20, instancePath+path58 + i19, lacking(missing24));
 }
 else {
-const _errs287 = errors;
-for(const key24 in data101){
-if(!(((key24 === "ask") || (key24 === "path")) || (key24 === "as"))){
-return refuse(validate20, instancePath+path57 + i18, 0);
+const _errs300 = errors;
+for(const key25 in data107){
+if(!(((key25 === "ask") || (key25 === "path")) || (key25 === "as"))){
+return refuse(validate20, instancePath+path58 + i19, 0);
 break;
 }
 }
-if(_errs287 === errors){
-if(data101.ask !== undefined){
-let data112 = data101.ask;
-const _errs288 = errors;
-if(!isString(data112)){
-return refuse(validate20, instancePath+path57 + i18+path58, 1);
+if(_errs300 === errors){
+if(data107.ask !== undefined){
+let data118 = data107.ask;
+const _errs301 = errors;
+if(!isString(data118)){
+return refuse(validate20, instancePath+path58 + i19+path59, 1);
 }
-if("file" !== data112){
-return refuse(validate20, instancePath+path57 + i18+path58, 2);
+if("file" !== data118){
+return refuse(validate20, instancePath+path58 + i19+path59, 2);
 }
-var valid59 = _errs288 === errors;
+var valid61 = _errs301 === errors;
 }
 else {
-var valid59 = true;
+var valid61 = true;
 }
-if(valid59){
-if(data101.path !== undefined){
-let data113 = data101.path;
-const _errs290 = errors;
+if(valid61){
+if(data107.path !== undefined){
+let data119 = data107.path;
+const _errs303 = errors;
 if(true){
-if(isString(data113)){
-if(isLonger(data113, 4096)){
-return refuse(validate20, instancePath+path57 + i18+path64, 34);
+if(isString(data119)){
+if(isLonger(data119, 4096)){
+return refuse(validate20, instancePath+path58 + i19+path65, 34);
 }
 }
 else {
-return refuse(validate20, instancePath+path57 + i18+path64, 1);
+return refuse(validate20, instancePath+path58 + i19+path65, 1);
 }
 }
-var valid59 = _errs290 === errors;
-}
-else {
-var valid59 = true;
-}
-if(valid59){
-if(data101.as !== undefined){
-let data114 = data101.as;
-const _errs292 = errors;
-if(!isString(data114)){
-return refuse(validate20, instancePath+path57 + i18+path65, 1);
-}
-if(!((data114 === "digest") || (data114 === "bytes"))){
-return refuse(validate20, instancePath+path57 + i18+path65, 49);
-}
-var valid59 = _errs292 === errors;
+var valid61 = _errs303 === errors;
 }
 else {
-var valid59 = true;
+var valid61 = true;
+}
+if(valid61){
+if(data107.as !== undefined){
+let data120 = data107.as;
+const _errs305 = errors;
+if(!isString(data120)){
+return refuse(validate20, instancePath+path58 + i19+path66, 1);
+}
+if(!((data120 === "digest") || (data120 === "bytes"))){
+return refuse(validate20, instancePath+path58 + i19+path66, 49);
+}
+var valid61 = _errs305 === errors;
+}
+else {
+var valid61 = true;
 }
 }
 }
@@ -2860,7 +2988,7 @@ var valid59 = true;
 }
 }
 else {
-return refuse(validate20, instancePath+path57 + i18, 18);
+return refuse(validate20, instancePath+path58 + i19, 18);
 }
 }
 if(props1 !== true){
@@ -2868,184 +2996,30 @@ props1 = true;
 }
 }
 else if(tag1 === "unit"){
-const _errs294 = errors;
+const _errs307 = errors;
 if(true){
-if(isTable(data101)){
-let missing24;
-if(((data101.ask === undefined) && (missing24 = "ask")) || ((data101.name === undefined) && (missing24 = "name"))){
-return refuse(validate20, instancePath+path57 + i18, lacking(missing24));
-}
-else {
-const _errs296 = errors;
-for(const key25 in data101){
-if(!((key25 === "ask") || (key25 === "name"))){
-return refuse(validate20, instancePath+path57 + i18, 0);
-break;
-}
-}
-if(_errs296 === errors){
-if(data101.ask !== undefined){
-let data115 = data101.ask;
-const _errs297 = errors;
-if(!isString(data115)){
-return refuse(validate20, instancePath+path57 + i18+path58, 1);
-}
-if("unit" !== data115){
-return refuse(validate20, instancePath+path57 + i18+path58, 2);
-}
-var valid61 = _errs297 === errors;
-}
-else {
-var valid61 = true;
-}
-if(valid61){
-if(data101.name !== undefined){
-let data116 = data101.name;
-const _errs299 = errors;
-if(true){
-if(isString(data116)){
-if(isLonger(data116, 256)){
-return refuse(validate20, instancePath+path57 + i18+path22, 50);
-}
-}
-else {
-return refuse(validate20, instancePath+path57 + i18+path22, 1);
-}
-}
-var valid61 = _errs299 === errors;
-}
-else {
-var valid61 = true;
-}
-}
-}
-}
-}
-else {
-return refuse(validate20, instancePath+path57 + i18, 18);
-}
-}
-if(props1 !== true){
-props1 = true;
-}
-}
-else if(tag1 === "redis"){
-const _errs301 = errors;
-if(true){
-if(isTable(data101)){
-if(data101.timeoutMs === undefined){
-data101.timeoutMs = 5000;
-}
+if(isTable(data107)){
 let missing25;
-if((((data101.ask === undefined) && (missing25 = "ask")) || ((data101.port === undefined) && (missing25 = "port"))) || ((data101.words === undefined) && (missing25 = "words"))){
-return refuse(validate20, instancePath+path57 + i18, lacking(missing25));
+if(((data107.ask === undefined) && (missing25 = "ask")) || ((data107.name === undefined) && (missing25 = "name"))){
+return refuse(validate20, instancePath+path58 + i19, lacking(missing25));
 }
 else {
-const _errs303 = errors;
-for(const key26 in data101){
-if(!((((((key26 === "ask") || (key26 === "host")) || (key26 === "port")) || (key26 === "words")) || (key26 === "password")) || (key26 === "timeoutMs"))){
-return refuse(validate20, instancePath+path57 + i18, 0);
+const _errs309 = errors;
+for(const key26 in data107){
+if(!((key26 === "ask") || (key26 === "name"))){
+return refuse(validate20, instancePath+path58 + i19, 0);
 break;
 }
 }
-if(_errs303 === errors){
-if(data101.ask !== undefined){
-let data117 = data101.ask;
-const _errs304 = errors;
-if(!isString(data117)){
-return refuse(validate20, instancePath+path57 + i18+path58, 1);
-}
-if("redis" !== data117){
-return refuse(validate20, instancePath+path57 + i18+path58, 2);
-}
-var valid63 = _errs304 === errors;
-}
-else {
-var valid63 = true;
-}
-if(valid63){
-if(data101.host !== undefined){
-let data118 = data101.host;
-const _errs306 = errors;
-if(true){
-if(isString(data118)){
-if(isLonger(data118, 255)){
-return refuse(validate20, instancePath+path57 + i18+path2, 42);
-}
-}
-else {
-return refuse(validate20, instancePath+path57 + i18+path2, 1);
-}
-}
-var valid63 = _errs306 === errors;
-}
-else {
-var valid63 = true;
-}
-if(valid63){
-if(data101.port !== undefined){
-let data119 = data101.port;
-const _errs308 = errors;
-if(!(isInteger(data119))){
-return refuse(validate20, instancePath+path57 + i18+path59, 3);
-}
-if(errors === _errs308){
-if(isNumber(data119)){
-if(data119 > 65535 || isNaN(data119)){
-return refuse(validate20, instancePath+path57 + i18+path59, 43);
-}
-else {
-if(data119 < 1 || isNaN(data119)){
-return refuse(validate20, instancePath+path57 + i18+path59, 5);
-}
-}
-}
-}
-var valid63 = _errs308 === errors;
-}
-else {
-var valid63 = true;
-}
-if(valid63){
-if(data101.words !== undefined){
-let data120 = data101.words;
+if(_errs309 === errors){
+if(data107.ask !== undefined){
+let data121 = data107.ask;
 const _errs310 = errors;
-if(true){
-if(isArray(data120)){
-if(data120.length > 16){
-return refuse(validate20, instancePath+path57 + i18+path66, 37);
+if(!isString(data121)){
+return refuse(validate20, instancePath+path58 + i19+path59, 1);
 }
-else {
-if(data120.length < 1){
-return refuse(validate20, instancePath+path57 + i18+path66, 41);
-}
-else {
-var valid64 = true;
-const len19 = data120.length;
-for(let i19=0; i19<len19; i19++){
-let data121 = data120[i19];
-const _errs312 = errors;
-if(true){
-if(isString(data121)){
-if(isLonger(data121, 1024)){
-return refuse(validate20, instancePath+path57 + i18+path67 + i19, 39);
-}
-}
-else {
-return refuse(validate20, instancePath+path57 + i18+path67 + i19, 1);
-}
-}
-var valid64 = _errs312 === errors;
-if(!valid64){
-break;
-}
-}
-}
-}
-}
-else {
-return refuse(validate20, instancePath+path57 + i18+path66, 14);
-}
+if("unit" !== data121){
+return refuse(validate20, instancePath+path58 + i19+path59, 2);
 }
 var valid63 = _errs310 === errors;
 }
@@ -3053,53 +3027,207 @@ else {
 var valid63 = true;
 }
 if(valid63){
-if(data101.password !== undefined){
-let data122 = data101.password;
-const _errs314 = errors;
+if(data107.name !== undefined){
+let data122 = data107.name;
+const _errs312 = errors;
 if(true){
 if(isString(data122)){
-if(isLonger(data122, 1024)){
-return refuse(validate20, instancePath+path57 + i18+path68, 39);
+if(isLonger(data122, 256)){
+return refuse(validate20, instancePath+path58 + i19+path22, 50);
 }
 }
 else {
-return refuse(validate20, instancePath+path57 + i18+path68, 1);
+return refuse(validate20, instancePath+path58 + i19+path22, 1);
 }
 }
-var valid63 = _errs314 === errors;
+var valid63 = _errs312 === errors;
 }
 else {
 var valid63 = true;
 }
-if(valid63){
-let data123 = data101.timeoutMs;
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+path58 + i19, 18);
+}
+}
+if(props1 !== true){
+props1 = true;
+}
+}
+else if(tag1 === "redis"){
+const _errs314 = errors;
+if(true){
+if(isTable(data107)){
+if(data107.timeoutMs === undefined){
+data107.timeoutMs = 5000;
+}
+let missing26;
+if((((data107.ask === undefined) && (missing26 = "ask")) || ((data107.port === undefined) && (missing26 = "port"))) || ((data107.words === undefined) && (missing26 = "words"))){
+return refuse(validate20, instancePath+path58 + i19, lacking(missing26));
+}
+else {
 const _errs316 = errors;
-if(!(isInteger(data123))){
-return refuse(validate20, instancePath+path57 + i18+path60, 3);
-}
-if(errors === _errs316){
-if(isNumber(data123)){
-if(data123 > 60000 || isNaN(data123)){
-return refuse(validate20, instancePath+path57 + i18+path60, 44);
-}
-else {
-if(data123 < 100 || isNaN(data123)){
-return refuse(validate20, instancePath+path57 + i18+path60, 45);
+for(const key27 in data107){
+if(!((((((key27 === "ask") || (key27 === "host")) || (key27 === "port")) || (key27 === "words")) || (key27 === "password")) || (key27 === "timeoutMs"))){
+return refuse(validate20, instancePath+path58 + i19, 0);
+break;
 }
 }
+if(_errs316 === errors){
+if(data107.ask !== undefined){
+let data123 = data107.ask;
+const _errs317 = errors;
+if(!isString(data123)){
+return refuse(validate20, instancePath+path58 + i19+path59, 1);
 }
+if("redis" !== data123){
+return refuse(validate20, instancePath+path58 + i19+path59, 2);
 }
-var valid63 = _errs316 === errors;
-}
-}
-}
-}
-}
-}
-}
+var valid65 = _errs317 === errors;
 }
 else {
-return refuse(validate20, instancePath+path57 + i18, 18);
+var valid65 = true;
+}
+if(valid65){
+if(data107.host !== undefined){
+let data124 = data107.host;
+const _errs319 = errors;
+if(true){
+if(isString(data124)){
+if(isLonger(data124, 255)){
+return refuse(validate20, instancePath+path58 + i19+path2, 42);
+}
+}
+else {
+return refuse(validate20, instancePath+path58 + i19+path2, 1);
+}
+}
+var valid65 = _errs319 === errors;
+}
+else {
+var valid65 = true;
+}
+if(valid65){
+if(data107.port !== undefined){
+let data125 = data107.port;
+const _errs321 = errors;
+if(!(isInteger(data125))){
+return refuse(validate20, instancePath+path58 + i19+path60, 3);
+}
+if(errors === _errs321){
+if(isNumber(data125)){
+if(data125 > 65535 || isNaN(data125)){
+return refuse(validate20, instancePath+path58 + i19+path60, 43);
+}
+else {
+if(data125 < 1 || isNaN(data125)){
+return refuse(validate20, instancePath+path58 + i19+path60, 5);
+}
+}
+}
+}
+var valid65 = _errs321 === errors;
+}
+else {
+var valid65 = true;
+}
+if(valid65){
+if(data107.words !== undefined){
+let data126 = data107.words;
+const _errs323 = errors;
+if(true){
+if(isArray(data126)){
+if(data126.length > 16){
+return refuse(validate20, instancePath+path58 + i19+path67, 37);
+}
+else {
+if(data126.length < 1){
+return refuse(validate20, instancePath+path58 + i19+path67, 41);
+}
+else {
+var valid66 = true;
+const len20 = data126.length;
+for(let i20=0; i20<len20; i20++){
+let data127 = data126[i20];
+const _errs325 = errors;
+if(true){
+if(isString(data127)){
+if(isLonger(data127, 1024)){
+return refuse(validate20, instancePath+path58 + i19+path68 + i20, 39);
+}
+}
+else {
+return refuse(validate20, instancePath+path58 + i19+path68 + i20, 1);
+}
+}
+var valid66 = _errs325 === errors;
+if(!valid66){
+break;
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+path58 + i19+path67, 14);
+}
+}
+var valid65 = _errs323 === errors;
+}
+else {
+var valid65 = true;
+}
+if(valid65){
+if(data107.password !== undefined){
+let data128 = data107.password;
+const _errs327 = errors;
+if(true){
+if(isString(data128)){
+if(isLonger(data128, 1024)){
+return refuse(validate20, instancePath+path58 + i19+path69, 39);
+}
+}
+else {
+return refuse(validate20, instancePath+path58 + i19+path69, 1);
+}
+}
+var valid65 = _errs327 === errors;
+}
+else {
+var valid65 = true;
+}
+if(valid65){
+let data129 = data107.timeoutMs;
+const _errs329 = errors;
+if(!(isInteger(data129))){
+return refuse(validate20, instancePath+path58 + i19+path61, 3);
+}
+if(errors === _errs329){
+if(isNumber(data129)){
+if(data129 > 60000 || isNaN(data129)){
+return refuse(validate20, instancePath+path58 + i19+path61, 44);
+}
+else {
+if(data129 < 100 || isNaN(data129)){
+return refuse(validate20, instancePath+path58 + i19+path61, 45);
+}
+}
+}
+}
+var valid65 = _errs329 === errors;
+}
+}
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+path58 + i19, 18);
 }
 }
 if(props1 !== true){
@@ -3107,147 +3235,147 @@ props1 = true;
 }
 }
 else if(tag1 === "command"){
-const _errs318 = errors;
-if(true){
-if(isTable(data101)){
-if(data101.timeoutMs === undefined){
-data101.timeoutMs = 5000;
-}
-let missing26;
-if(((data101.ask === undefined) && (missing26 = "ask")) || ((data101.argv === undefined) && (missing26 = "argv"))){
-return refuse(validate20, instancePath+path57 + i18, lacking(missing26));
-}
-else {
-const _errs320 = errors;
-for(const key27 in data101){
-if(!(((((key27 === "ask") || (key27 === "argv")) || (key27 === "group")) || (key27 === "reads")) || (key27 === "timeoutMs"))){
-return refuse(validate20, instancePath+path57 + i18, 0);
-break;
-}
-}
-if(_errs320 === errors){
-if(data101.ask !== undefined){
-let data124 = data101.ask;
-const _errs321 = errors;
-if(!isString(data124)){
-return refuse(validate20, instancePath+path57 + i18+path58, 1);
-}
-if("command" !== data124){
-return refuse(validate20, instancePath+path57 + i18+path58, 2);
-}
-var valid66 = _errs321 === errors;
-}
-else {
-var valid66 = true;
-}
-if(valid66){
-if(data101.argv !== undefined){
-let data125 = data101.argv;
-const _errs323 = errors;
-if(true){
-if(isArray(data125)){
-if(data125.length > 256){
-return refuse(validate20, instancePath+path57 + i18+path69, 51);
-}
-else {
-if(data125.length < 1){
-return refuse(validate20, instancePath+path57 + i18+path69, 41);
-}
-else {
-var valid67 = true;
-const len20 = data125.length;
-for(let i20=0; i20<len20; i20++){
-let data126 = data125[i20];
-const _errs325 = errors;
-if(true){
-if(isString(data126)){
-if(isLonger(data126, 4096)){
-return refuse(validate20, instancePath+path57 + i18+path70 + i20, 34);
-}
-}
-else {
-return refuse(validate20, instancePath+path57 + i18+path70 + i20, 1);
-}
-}
-var valid67 = _errs325 === errors;
-if(!valid67){
-break;
-}
-}
-}
-}
-}
-else {
-return refuse(validate20, instancePath+path57 + i18+path69, 14);
-}
-}
-var valid66 = _errs323 === errors;
-}
-else {
-var valid66 = true;
-}
-if(valid66){
-if(data101.group !== undefined){
-let data127 = data101.group;
-const _errs327 = errors;
-if(true){
-if(isString(data127)){
-if(!pattern28.test(data127)){
-return refuse(validate20, instancePath+path57 + i18+path71, 52);
-}
-}
-else {
-return refuse(validate20, instancePath+path57 + i18+path71, 1);
-}
-}
-var valid66 = _errs327 === errors;
-}
-else {
-var valid66 = true;
-}
-if(valid66){
-if(data101.reads !== undefined){
-let data128 = data101.reads;
-const _errs329 = errors;
-if(!isString(data128)){
-return refuse(validate20, instancePath+path57 + i18+path72, 1);
-}
-if("everything" !== data128){
-return refuse(validate20, instancePath+path57 + i18+path72, 2);
-}
-var valid66 = _errs329 === errors;
-}
-else {
-var valid66 = true;
-}
-if(valid66){
-let data129 = data101.timeoutMs;
 const _errs331 = errors;
-if(!(isInteger(data129))){
-return refuse(validate20, instancePath+path57 + i18+path60, 3);
+if(true){
+if(isTable(data107)){
+if(data107.timeoutMs === undefined){
+data107.timeoutMs = 5000;
 }
-if(errors === _errs331){
-if(isNumber(data129)){
-if(data129 > 60000 || isNaN(data129)){
-return refuse(validate20, instancePath+path57 + i18+path60, 44);
-}
-else {
-if(data129 < 100 || isNaN(data129)){
-return refuse(validate20, instancePath+path57 + i18+path60, 45);
-}
-}
-}
-}
-var valid66 = _errs331 === errors;
-}
-}
-}
-}
-}
-}
+let missing27;
+if(((data107.ask === undefined) && (missing27 = "ask")) || ((data107.argv === undefined) && (missing27 = "argv"))){
+return refuse(validate20, instancePath+path58 + i19, lacking(missing27));
 }
 else {
-return refuse(validate20, instancePath+path57 + i18, 18);
+const _errs333 = errors;
+for(const key28 in data107){
+if(!(((((key28 === "ask") || (key28 === "argv")) || (key28 === "group")) || (key28 === "reads")) || (key28 === "timeoutMs"))){
+return refuse(validate20, instancePath+path58 + i19, 0);
+break;
+}
+}
+if(_errs333 === errors){
+if(data107.ask !== undefined){
+let data130 = data107.ask;
+const _errs334 = errors;
+if(!isString(data130)){
+return refuse(validate20, instancePath+path58 + i19+path59, 1);
+}
+if("command" !== data130){
+return refuse(validate20, instancePath+path58 + i19+path59, 2);
+}
+var valid68 = _errs334 === errors;
+}
+else {
+var valid68 = true;
+}
+if(valid68){
+if(data107.argv !== undefined){
+let data131 = data107.argv;
+const _errs336 = errors;
+if(true){
+if(isArray(data131)){
+if(data131.length > 256){
+return refuse(validate20, instancePath+path58 + i19+path70, 51);
+}
+else {
+if(data131.length < 1){
+return refuse(validate20, instancePath+path58 + i19+path70, 41);
+}
+else {
+var valid69 = true;
+const len21 = data131.length;
+for(let i21=0; i21<len21; i21++){
+let data132 = data131[i21];
+const _errs338 = errors;
+if(true){
+if(isString(data132)){
+if(isLonger(data132, 4096)){
+return refuse(validate20, instancePath+path58 + i19+path71 + i21, 34);
+}
+}
+else {
+return refuse(validate20, instancePath+path58 + i19+path71 + i21, 1);
+}
+}
+var valid69 = _errs338 === errors;
+if(!valid69){
+break;
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+path58 + i19+path70, 14);
+}
+}
+var valid68 = _errs336 === errors;
+}
+else {
+var valid68 = true;
+}
+if(valid68){
+if(data107.group !== undefined){
+let data133 = data107.group;
+const _errs340 = errors;
+if(true){
+if(isString(data133)){
+if(!pattern31.test(data133)){
+return refuse(validate20, instancePath+path58 + i19+path72, 52);
+}
+}
+else {
+return refuse(validate20, instancePath+path58 + i19+path72, 1);
+}
+}
+var valid68 = _errs340 === errors;
+}
+else {
+var valid68 = true;
+}
+if(valid68){
+if(data107.reads !== undefined){
+let data134 = data107.reads;
+const _errs342 = errors;
+if(!isString(data134)){
+return refuse(validate20, instancePath+path58 + i19+path73, 1);
+}
+if("everything" !== data134){
+return refuse(validate20, instancePath+path58 + i19+path73, 2);
+}
+var valid68 = _errs342 === errors;
+}
+else {
+var valid68 = true;
+}
+if(valid68){
+let data135 = data107.timeoutMs;
+const _errs344 = errors;
+if(!(isInteger(data135))){
+return refuse(validate20, instancePath+path58 + i19+path61, 3);
+}
+if(errors === _errs344){
+if(isNumber(data135)){
+if(data135 > 60000 || isNaN(data135)){
+return refuse(validate20, instancePath+path58 + i19+path61, 44);
+}
+else {
+if(data135 < 100 || isNaN(data135)){
+return refuse(validate20, instancePath+path58 + i19+path61, 45);
+}
+}
+}
+}
+var valid68 = _errs344 === errors;
+}
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+path58 + i19, 18);
 }
 }
 if(props1 !== true){
@@ -3255,36 +3383,36 @@ props1 = true;
 }
 }
 else if(tag1 === "clock"){
-const _errs333 = errors;
+const _errs346 = errors;
 if(true){
-if(isTable(data101)){
-let missing27;
-if((data101.ask === undefined) && (missing27 = "ask")){
-return refuse(validate20, instancePath+path57 + i18, lacking(missing27));
+if(isTable(data107)){
+let missing28;
+if((data107.ask === undefined) && (missing28 = "ask")){
+return refuse(validate20, instancePath+path58 + i19, lacking(missing28));
 }
 else {
-const _errs335 = errors;
-for(const key28 in data101){
-if(!(key28 === "ask")){
-return refuse(validate20, instancePath+path57 + i18, 0);
+const _errs348 = errors;
+for(const key29 in data107){
+if(!(key29 === "ask")){
+return refuse(validate20, instancePath+path58 + i19, 0);
 break;
 }
 }
-if(_errs335 === errors){
-if(data101.ask !== undefined){
-let data130 = data101.ask;
-if(!isString(data130)){
-return refuse(validate20, instancePath+path57 + i18+path58, 1);
+if(_errs348 === errors){
+if(data107.ask !== undefined){
+let data136 = data107.ask;
+if(!isString(data136)){
+return refuse(validate20, instancePath+path58 + i19+path59, 1);
 }
-if("clock" !== data130){
-return refuse(validate20, instancePath+path57 + i18+path58, 2);
+if("clock" !== data136){
+return refuse(validate20, instancePath+path58 + i19+path59, 2);
 }
 }
 }
 }
 }
 else {
-return refuse(validate20, instancePath+path57 + i18, 18);
+return refuse(validate20, instancePath+path58 + i19, 18);
 }
 }
 if(props1 !== true){
@@ -3292,100 +3420,124 @@ props1 = true;
 }
 }
 else if(tag1 === "ports"){
-const _errs338 = errors;
+const _errs351 = errors;
 if(true){
-if(isTable(data101)){
-let missing28;
-if(((data101.ask === undefined) && (missing28 = "ask")) || ((data101.ports === undefined) && (missing28 = "ports"))){
-return refuse(validate20, instancePath+path57 + i18, lacking(missing28));
-}
-else {
-const _errs340 = errors;
-for(const key29 in data101){
-if(!((key29 === "ask") || (key29 === "ports"))){
-return refuse(validate20, instancePath+path57 + i18, 0);
-break;
-}
-}
-if(_errs340 === errors){
-if(data101.ask !== undefined){
-let data131 = data101.ask;
-const _errs341 = errors;
-if(!isString(data131)){
-return refuse(validate20, instancePath+path57 + i18+path58, 1);
-}
-if("ports" !== data131){
-return refuse(validate20, instancePath+path57 + i18+path58, 2);
-}
-var valid71 = _errs341 === errors;
-}
-else {
-var valid71 = true;
-}
-if(valid71){
-if(data101.ports !== undefined){
-let data132 = data101.ports;
-const _errs343 = errors;
-if(true){
-if(isArray(data132)){
-if(data132.length > 256){
-return refuse(validate20, instancePath+path57 + i18+path73, 51);
-}
-else {
-var valid72 = true;
-const len21 = data132.length;
-for(let i21=0; i21<len21; i21++){
-let data133 = data132[i21];
-const _errs345 = errors;
-if(true){
-if(isTable(data133)){
+if(isTable(data107)){
 let missing29;
-if(((data133.transport === undefined) && (missing29 = "transport")) || ((data133.port === undefined) && (missing29 = "port"))){
-return refuse(validate20, instancePath+path57 + i18+path74 + i21, lacking(missing29));
+if(((data107.ask === undefined) && (missing29 = "ask")) || ((data107.ports === undefined) && (missing29 = "ports"))){
+return refuse(validate20, instancePath+path58 + i19, lacking(missing29));
 }
 else {
-const _errs347 = errors;
-for(const key30 in data133){
-if(!((key30 === "transport") || (key30 === "port"))){
-return refuse(validate20, instancePath+path57 + i18+path74 + i21, 0);
+const _errs353 = errors;
+for(const key30 in data107){
+if(!((key30 === "ask") || (key30 === "ports"))){
+return refuse(validate20, instancePath+path58 + i19, 0);
 break;
 }
 }
-if(_errs347 === errors){
-if(data133.transport !== undefined){
-let data134 = data133.transport;
-const _errs348 = errors;
-if(!isString(data134)){
-return refuse(validate20, instancePath+path57 + i18+path74 + i21+path75, 1);
+if(_errs353 === errors){
+if(data107.ask !== undefined){
+let data137 = data107.ask;
+const _errs354 = errors;
+if(!isString(data137)){
+return refuse(validate20, instancePath+path58 + i19+path59, 1);
 }
-if(!((data134 === "tcp") || (data134 === "udp"))){
-return refuse(validate20, instancePath+path57 + i18+path74 + i21+path75, 49);
+if("ports" !== data137){
+return refuse(validate20, instancePath+path58 + i19+path59, 2);
 }
-var valid73 = _errs348 === errors;
+var valid73 = _errs354 === errors;
 }
 else {
 var valid73 = true;
 }
 if(valid73){
-if(data133.port !== undefined){
-let data135 = data133.port;
-const _errs350 = errors;
-if(!(isInteger(data135))){
-return refuse(validate20, instancePath+path57 + i18+path74 + i21+path59, 3);
-}
-if(errors === _errs350){
-if(isNumber(data135)){
-if(data135 > 65535 || isNaN(data135)){
-return refuse(validate20, instancePath+path57 + i18+path74 + i21+path59, 43);
+if(data107.ports !== undefined){
+let data138 = data107.ports;
+const _errs356 = errors;
+if(true){
+if(isArray(data138)){
+if(data138.length > 256){
+return refuse(validate20, instancePath+path58 + i19+path74, 51);
 }
 else {
-if(data135 < 1 || isNaN(data135)){
-return refuse(validate20, instancePath+path57 + i18+path74 + i21+path59, 5);
+var valid74 = true;
+const len22 = data138.length;
+for(let i22=0; i22<len22; i22++){
+let data139 = data138[i22];
+const _errs358 = errors;
+if(true){
+if(isTable(data139)){
+let missing30;
+if(((data139.transport === undefined) && (missing30 = "transport")) || ((data139.port === undefined) && (missing30 = "port"))){
+return refuse(validate20, instancePath+path58 + i19+path75 + i22, lacking(missing30));
+}
+else {
+const _errs360 = errors;
+for(const key31 in data139){
+if(!((key31 === "transport") || (key31 === "port"))){
+return refuse(validate20, instancePath+path58 + i19+path75 + i22, 0);
+break;
+}
+}
+if(_errs360 === errors){
+if(data139.transport !== undefined){
+let data140 = data139.transport;
+const _errs361 = errors;
+if(!isString(data140)){
+return refuse(validate20, instancePath+path58 + i19+path75 + i22+path76, 1);
+}
+if(!((data140 === "tcp") || (data140 === "udp"))){
+return refuse(validate20, instancePath+path58 + i19+path75 + i22+path76, 49);
+}
+var valid75 = _errs361 === errors;
+}
+else {
+var valid75 = true;
+}
+if(valid75){
+if(data139.port !== undefined){
+let data141 = data139.port;
+const _errs363 = errors;
+if(!(isInteger(data141))){
+return refuse(validate20, instancePath+path58 + i19+path75 + i22+path60, 3);
+}
+if(errors === _errs363){
+if(isNumber(data141)){
+if(data141 > 65535 || isNaN(data141)){
+return refuse(validate20, instancePath+path58 + i19+path75 + i22+path60, 43);
+}
+else {
+if(data141 < 1 || isNaN(data141)){
+return refuse(validate20, instancePath+path58 + i19+path75 + i22+path60, 5);
 }
 }
 }
 }
-var valid73 = _errs350 === errors;
+var valid75 = _errs363 === errors;
+}
+else {
+var valid75 = true;
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+path58 + i19+path75 + i22, 18);
+}
+}
+var valid74 = _errs358 === errors;
+if(!valid74){
+break;
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+path58 + i19+path74, 14);
+}
+}
+var valid73 = _errs356 === errors;
 }
 else {
 var valid73 = true;
@@ -3395,31 +3547,7 @@ var valid73 = true;
 }
 }
 else {
-return refuse(validate20, instancePath+path57 + i18+path74 + i21, 18);
-}
-}
-var valid72 = _errs345 === errors;
-if(!valid72){
-break;
-}
-}
-}
-}
-else {
-return refuse(validate20, instancePath+path57 + i18+path73, 14);
-}
-}
-var valid71 = _errs343 === errors;
-}
-else {
-var valid71 = true;
-}
-}
-}
-}
-}
-else {
-return refuse(validate20, instancePath+path57 + i18, 18);
+return refuse(validate20, instancePath+path58 + i19, 18);
 }
 }
 if(props1 !== true){
@@ -3427,159 +3555,33 @@ props1 = true;
 }
 }
 else if(tag1 === "lookup"){
-const _errs352 = errors;
+const _errs365 = errors;
 if(true){
-if(isTable(data101)){
-if(data101.timeoutMs === undefined){
-data101.timeoutMs = 5000;
+if(isTable(data107)){
+if(data107.timeoutMs === undefined){
+data107.timeoutMs = 5000;
 }
-let missing30;
-if(((data101.ask === undefined) && (missing30 = "ask")) || ((data101.name === undefined) && (missing30 = "name"))){
-return refuse(validate20, instancePath+path57 + i18, lacking(missing30));
-}
-else {
-const _errs354 = errors;
-for(const key31 in data101){
-if(!(((key31 === "ask") || (key31 === "name")) || (key31 === "timeoutMs"))){
-return refuse(validate20, instancePath+path57 + i18, 0);
-break;
-}
-}
-if(_errs354 === errors){
-if(data101.ask !== undefined){
-let data136 = data101.ask;
-const _errs355 = errors;
-if(!isString(data136)){
-return refuse(validate20, instancePath+path57 + i18+path58, 1);
-}
-if("lookup" !== data136){
-return refuse(validate20, instancePath+path57 + i18+path58, 2);
-}
-var valid75 = _errs355 === errors;
-}
-else {
-var valid75 = true;
-}
-if(valid75){
-if(data101.name !== undefined){
-let data137 = data101.name;
-const _errs357 = errors;
-if(true){
-if(isString(data137)){
-if(isLonger(data137, 253)){
-return refuse(validate20, instancePath+path57 + i18+path22, 53);
-}
-else {
-if(data137.length < 1){
-return refuse(validate20, instancePath+path57 + i18+path22, 21);
-}
-}
-}
-else {
-return refuse(validate20, instancePath+path57 + i18+path22, 1);
-}
-}
-var valid75 = _errs357 === errors;
-}
-else {
-var valid75 = true;
-}
-if(valid75){
-let data138 = data101.timeoutMs;
-const _errs359 = errors;
-if(!(isInteger(data138))){
-return refuse(validate20, instancePath+path57 + i18+path60, 3);
-}
-if(errors === _errs359){
-if(isNumber(data138)){
-if(data138 > 60000 || isNaN(data138)){
-return refuse(validate20, instancePath+path57 + i18+path60, 44);
-}
-else {
-if(data138 < 100 || isNaN(data138)){
-return refuse(validate20, instancePath+path57 + i18+path60, 45);
-}
-}
-}
-}
-var valid75 = _errs359 === errors;
-}
-}
-}
-}
-}
-else {
-return refuse(validate20, instancePath+path57 + i18, 18);
-}
-}
-if(props1 !== true){
-props1 = true;
-}
-}
-else if(tag1 === "listen"){
-const _errs361 = errors;
-if(true){
-if(isTable(data101)){
 let missing31;
-if(((((data101.ask === undefined) && (missing31 = "ask")) || ((data101.transport === undefined) && (missing31 = "transport"))) || ((data101.port === undefined) && (missing31 = "port"))) || ((data101.forMs === undefined) && (missing31 = "forMs"))){
-return refuse(validate20, instancePath+path57 + i18, lacking(missing31));
+if(((data107.ask === undefined) && (missing31 = "ask")) || ((data107.name === undefined) && (missing31 = "name"))){
+return refuse(validate20, instancePath+path58 + i19, lacking(missing31));
 }
 else {
-const _errs363 = errors;
-for(const key32 in data101){
-if(!((((key32 === "ask") || (key32 === "transport")) || (key32 === "port")) || (key32 === "forMs"))){
-return refuse(validate20, instancePath+path57 + i18, 0);
+const _errs367 = errors;
+for(const key32 in data107){
+if(!(((key32 === "ask") || (key32 === "name")) || (key32 === "timeoutMs"))){
+return refuse(validate20, instancePath+path58 + i19, 0);
 break;
 }
 }
-if(_errs363 === errors){
-if(data101.ask !== undefined){
-let data139 = data101.ask;
-const _errs364 = errors;
-if(!isString(data139)){
-return refuse(validate20, instancePath+path57 + i18+path58, 1);
-}
-if("listen" !== data139){
-return refuse(validate20, instancePath+path57 + i18+path58, 2);
-}
-var valid77 = _errs364 === errors;
-}
-else {
-var valid77 = true;
-}
-if(valid77){
-if(data101.transport !== undefined){
-let data140 = data101.transport;
-const _errs366 = errors;
-if(!isString(data140)){
-return refuse(validate20, instancePath+path57 + i18+path75, 1);
-}
-if(!((data140 === "tcp") || (data140 === "udp"))){
-return refuse(validate20, instancePath+path57 + i18+path75, 49);
-}
-var valid77 = _errs366 === errors;
-}
-else {
-var valid77 = true;
-}
-if(valid77){
-if(data101.port !== undefined){
-let data141 = data101.port;
+if(_errs367 === errors){
+if(data107.ask !== undefined){
+let data142 = data107.ask;
 const _errs368 = errors;
-if(!(isInteger(data141))){
-return refuse(validate20, instancePath+path57 + i18+path59, 3);
+if(!isString(data142)){
+return refuse(validate20, instancePath+path58 + i19+path59, 1);
 }
-if(errors === _errs368){
-if(isNumber(data141)){
-if(data141 > 65535 || isNaN(data141)){
-return refuse(validate20, instancePath+path57 + i18+path59, 43);
-}
-else {
-if(data141 < 1 || isNaN(data141)){
-return refuse(validate20, instancePath+path57 + i18+path59, 5);
-}
-}
-}
+if("lookup" !== data142){
+return refuse(validate20, instancePath+path58 + i19+path59, 2);
 }
 var valid77 = _errs368 === errors;
 }
@@ -3587,22 +3589,22 @@ else {
 var valid77 = true;
 }
 if(valid77){
-if(data101.forMs !== undefined){
-let data142 = data101.forMs;
+if(data107.name !== undefined){
+let data143 = data107.name;
 const _errs370 = errors;
-if(!(isInteger(data142))){
-return refuse(validate20, instancePath+path57 + i18+path76, 3);
-}
-if(errors === _errs370){
-if(isNumber(data142)){
-if(data142 > 60000 || isNaN(data142)){
-return refuse(validate20, instancePath+path57 + i18+path76, 44);
+if(true){
+if(isString(data143)){
+if(isLonger(data143, 253)){
+return refuse(validate20, instancePath+path58 + i19+path22, 53);
 }
 else {
-if(data142 < 100 || isNaN(data142)){
-return refuse(validate20, instancePath+path57 + i18+path76, 45);
+if(data143.length < 1){
+return refuse(validate20, instancePath+path58 + i19+path22, 21);
 }
 }
+}
+else {
+return refuse(validate20, instancePath+path58 + i19+path22, 1);
 }
 }
 var valid77 = _errs370 === errors;
@@ -3610,67 +3612,63 @@ var valid77 = _errs370 === errors;
 else {
 var valid77 = true;
 }
+if(valid77){
+let data144 = data107.timeoutMs;
+const _errs372 = errors;
+if(!(isInteger(data144))){
+return refuse(validate20, instancePath+path58 + i19+path61, 3);
 }
+if(errors === _errs372){
+if(isNumber(data144)){
+if(data144 > 60000 || isNaN(data144)){
+return refuse(validate20, instancePath+path58 + i19+path61, 44);
+}
+else {
+if(data144 < 100 || isNaN(data144)){
+return refuse(validate20, instancePath+path58 + i19+path61, 45);
+}
+}
+}
+}
+var valid77 = _errs372 === errors;
 }
 }
 }
 }
 }
 else {
-return refuse(validate20, instancePath+path57 + i18, 18);
+return refuse(validate20, instancePath+path58 + i19, 18);
 }
 }
 if(props1 !== true){
 props1 = true;
 }
 }
-else if(tag1 === "udp"){
-const _errs372 = errors;
+else if(tag1 === "listen"){
+const _errs374 = errors;
 if(true){
-if(isTable(data101)){
-if(data101.timeoutMs === undefined){
-data101.timeoutMs = 5000;
-}
+if(isTable(data107)){
 let missing32;
-if((((data101.ask === undefined) && (missing32 = "ask")) || ((data101.host === undefined) && (missing32 = "host"))) || ((data101.port === undefined) && (missing32 = "port"))){
-return refuse(validate20, instancePath+path57 + i18, lacking(missing32));
+if(((((data107.ask === undefined) && (missing32 = "ask")) || ((data107.transport === undefined) && (missing32 = "transport"))) || ((data107.port === undefined) && (missing32 = "port"))) || ((data107.forMs === undefined) && (missing32 = "forMs"))){
+return refuse(validate20, instancePath+path58 + i19, lacking(missing32));
 }
 else {
-const _errs374 = errors;
-for(const key33 in data101){
-if(!((((key33 === "ask") || (key33 === "host")) || (key33 === "port")) || (key33 === "timeoutMs"))){
-return refuse(validate20, instancePath+path57 + i18, 0);
+const _errs376 = errors;
+for(const key33 in data107){
+if(!((((key33 === "ask") || (key33 === "transport")) || (key33 === "port")) || (key33 === "forMs"))){
+return refuse(validate20, instancePath+path58 + i19, 0);
 break;
 }
 }
-if(_errs374 === errors){
-if(data101.ask !== undefined){
-let data143 = data101.ask;
-const _errs375 = errors;
-if(!isString(data143)){
-return refuse(validate20, instancePath+path57 + i18+path58, 1);
-}
-if("udp" !== data143){
-return refuse(validate20, instancePath+path57 + i18+path58, 2);
-}
-var valid79 = _errs375 === errors;
-}
-else {
-var valid79 = true;
-}
-if(valid79){
-if(data101.host !== undefined){
-let data144 = data101.host;
+if(_errs376 === errors){
+if(data107.ask !== undefined){
+let data145 = data107.ask;
 const _errs377 = errors;
-if(true){
-if(isString(data144)){
-if(isLonger(data144, 255)){
-return refuse(validate20, instancePath+path57 + i18+path2, 42);
+if(!isString(data145)){
+return refuse(validate20, instancePath+path58 + i19+path59, 1);
 }
-}
-else {
-return refuse(validate20, instancePath+path57 + i18+path2, 1);
-}
+if("listen" !== data145){
+return refuse(validate20, instancePath+path58 + i19+path59, 2);
 }
 var valid79 = _errs377 === errors;
 }
@@ -3678,23 +3676,14 @@ else {
 var valid79 = true;
 }
 if(valid79){
-if(data101.port !== undefined){
-let data145 = data101.port;
+if(data107.transport !== undefined){
+let data146 = data107.transport;
 const _errs379 = errors;
-if(!(isInteger(data145))){
-return refuse(validate20, instancePath+path57 + i18+path59, 3);
+if(!isString(data146)){
+return refuse(validate20, instancePath+path58 + i19+path76, 1);
 }
-if(errors === _errs379){
-if(isNumber(data145)){
-if(data145 > 65535 || isNaN(data145)){
-return refuse(validate20, instancePath+path57 + i18+path59, 43);
-}
-else {
-if(data145 < 1 || isNaN(data145)){
-return refuse(validate20, instancePath+path57 + i18+path59, 5);
-}
-}
-}
+if(!((data146 === "tcp") || (data146 === "udp"))){
+return refuse(validate20, instancePath+path58 + i19+path76, 49);
 }
 var valid79 = _errs379 === errors;
 }
@@ -3702,87 +3691,95 @@ else {
 var valid79 = true;
 }
 if(valid79){
-let data146 = data101.timeoutMs;
+if(data107.port !== undefined){
+let data147 = data107.port;
 const _errs381 = errors;
-if(!(isInteger(data146))){
-return refuse(validate20, instancePath+path57 + i18+path60, 3);
+if(!(isInteger(data147))){
+return refuse(validate20, instancePath+path58 + i19+path60, 3);
 }
 if(errors === _errs381){
-if(isNumber(data146)){
-if(data146 > 60000 || isNaN(data146)){
-return refuse(validate20, instancePath+path57 + i18+path60, 44);
+if(isNumber(data147)){
+if(data147 > 65535 || isNaN(data147)){
+return refuse(validate20, instancePath+path58 + i19+path60, 43);
 }
 else {
-if(data146 < 100 || isNaN(data146)){
-return refuse(validate20, instancePath+path57 + i18+path60, 45);
+if(data147 < 1 || isNaN(data147)){
+return refuse(validate20, instancePath+path58 + i19+path60, 5);
 }
 }
 }
 }
 var valid79 = _errs381 === errors;
 }
+else {
+var valid79 = true;
+}
+if(valid79){
+if(data107.forMs !== undefined){
+let data148 = data107.forMs;
+const _errs383 = errors;
+if(!(isInteger(data148))){
+return refuse(validate20, instancePath+path58 + i19+path77, 3);
+}
+if(errors === _errs383){
+if(isNumber(data148)){
+if(data148 > 60000 || isNaN(data148)){
+return refuse(validate20, instancePath+path58 + i19+path77, 44);
+}
+else {
+if(data148 < 100 || isNaN(data148)){
+return refuse(validate20, instancePath+path58 + i19+path77, 45);
+}
+}
+}
+}
+var valid79 = _errs383 === errors;
+}
+else {
+var valid79 = true;
+}
+}
 }
 }
 }
 }
 }
 else {
-return refuse(validate20, instancePath+path57 + i18, 18);
+return refuse(validate20, instancePath+path58 + i19, 18);
 }
 }
 if(props1 !== true){
 props1 = true;
 }
 }
-else if(tag1 === "processes"){
-const _errs383 = errors;
+else if(tag1 === "udp"){
+const _errs385 = errors;
 if(true){
-if(isTable(data101)){
+if(isTable(data107)){
+if(data107.timeoutMs === undefined){
+data107.timeoutMs = 5000;
+}
 let missing33;
-if((data101.ask === undefined) && (missing33 = "ask")){
-return refuse(validate20, instancePath+path57 + i18, lacking(missing33));
+if((((data107.ask === undefined) && (missing33 = "ask")) || ((data107.host === undefined) && (missing33 = "host"))) || ((data107.port === undefined) && (missing33 = "port"))){
+return refuse(validate20, instancePath+path58 + i19, lacking(missing33));
 }
 else {
-const _errs385 = errors;
-for(const key34 in data101){
-if(!(((key34 === "ask") || (key34 === "name")) || (key34 === "arguments"))){
-return refuse(validate20, instancePath+path57 + i18, 0);
+const _errs387 = errors;
+for(const key34 in data107){
+if(!((((key34 === "ask") || (key34 === "host")) || (key34 === "port")) || (key34 === "timeoutMs"))){
+return refuse(validate20, instancePath+path58 + i19, 0);
 break;
 }
 }
-if(_errs385 === errors){
-if(data101.ask !== undefined){
-let data147 = data101.ask;
-const _errs386 = errors;
-if(!isString(data147)){
-return refuse(validate20, instancePath+path57 + i18+path58, 1);
-}
-if("processes" !== data147){
-return refuse(validate20, instancePath+path57 + i18+path58, 2);
-}
-var valid81 = _errs386 === errors;
-}
-else {
-var valid81 = true;
-}
-if(valid81){
-if(data101.name !== undefined){
-let data148 = data101.name;
+if(_errs387 === errors){
+if(data107.ask !== undefined){
+let data149 = data107.ask;
 const _errs388 = errors;
-if(true){
-if(isString(data148)){
-if(isLonger(data148, 256)){
-return refuse(validate20, instancePath+path57 + i18+path22, 50);
+if(!isString(data149)){
+return refuse(validate20, instancePath+path58 + i19+path59, 1);
 }
-else {
-if(data148.length < 1){
-return refuse(validate20, instancePath+path57 + i18+path22, 21);
-}
-}
-}
-else {
-return refuse(validate20, instancePath+path57 + i18+path22, 1);
-}
+if("udp" !== data149){
+return refuse(validate20, instancePath+path58 + i19+path59, 2);
 }
 var valid81 = _errs388 === errors;
 }
@@ -3790,23 +3787,154 @@ else {
 var valid81 = true;
 }
 if(valid81){
-if(data101.arguments !== undefined){
+if(data107.host !== undefined){
+let data150 = data107.host;
 const _errs390 = errors;
-if(typeof data101.arguments !== "boolean"){
-return refuse(validate20, instancePath+path57 + i18+"/arguments", 28);
+if(true){
+if(isString(data150)){
+if(isLonger(data150, 255)){
+return refuse(validate20, instancePath+path58 + i19+path2, 42);
+}
+}
+else {
+return refuse(validate20, instancePath+path58 + i19+path2, 1);
+}
 }
 var valid81 = _errs390 === errors;
 }
 else {
 var valid81 = true;
 }
+if(valid81){
+if(data107.port !== undefined){
+let data151 = data107.port;
+const _errs392 = errors;
+if(!(isInteger(data151))){
+return refuse(validate20, instancePath+path58 + i19+path60, 3);
+}
+if(errors === _errs392){
+if(isNumber(data151)){
+if(data151 > 65535 || isNaN(data151)){
+return refuse(validate20, instancePath+path58 + i19+path60, 43);
+}
+else {
+if(data151 < 1 || isNaN(data151)){
+return refuse(validate20, instancePath+path58 + i19+path60, 5);
+}
+}
+}
+}
+var valid81 = _errs392 === errors;
+}
+else {
+var valid81 = true;
+}
+if(valid81){
+let data152 = data107.timeoutMs;
+const _errs394 = errors;
+if(!(isInteger(data152))){
+return refuse(validate20, instancePath+path58 + i19+path61, 3);
+}
+if(errors === _errs394){
+if(isNumber(data152)){
+if(data152 > 60000 || isNaN(data152)){
+return refuse(validate20, instancePath+path58 + i19+path61, 44);
+}
+else {
+if(data152 < 100 || isNaN(data152)){
+return refuse(validate20, instancePath+path58 + i19+path61, 45);
+}
+}
+}
+}
+var valid81 = _errs394 === errors;
+}
 }
 }
 }
 }
 }
 else {
-return refuse(validate20, instancePath+path57 + i18, 18);
+return refuse(validate20, instancePath+path58 + i19, 18);
+}
+}
+if(props1 !== true){
+props1 = true;
+}
+}
+else if(tag1 === "processes"){
+const _errs396 = errors;
+if(true){
+if(isTable(data107)){
+let missing34;
+if((data107.ask === undefined) && (missing34 = "ask")){
+return refuse(validate20, instancePath+path58 + i19, lacking(missing34));
+}
+else {
+const _errs398 = errors;
+for(const key35 in data107){
+if(!(((key35 === "ask") || (key35 === "name")) || (key35 === "arguments"))){
+return refuse(validate20, instancePath+path58 + i19, 0);
+break;
+}
+}
+if(_errs398 === errors){
+if(data107.ask !== undefined){
+let data153 = data107.ask;
+const _errs399 = errors;
+if(!isString(data153)){
+return refuse(validate20, instancePath+path58 + i19+path59, 1);
+}
+if("processes" !== data153){
+return refuse(validate20, instancePath+path58 + i19+path59, 2);
+}
+var valid83 = _errs399 === errors;
+}
+else {
+var valid83 = true;
+}
+if(valid83){
+if(data107.name !== undefined){
+let data154 = data107.name;
+const _errs401 = errors;
+if(true){
+if(isString(data154)){
+if(isLonger(data154, 256)){
+return refuse(validate20, instancePath+path58 + i19+path22, 50);
+}
+else {
+if(data154.length < 1){
+return refuse(validate20, instancePath+path58 + i19+path22, 21);
+}
+}
+}
+else {
+return refuse(validate20, instancePath+path58 + i19+path22, 1);
+}
+}
+var valid83 = _errs401 === errors;
+}
+else {
+var valid83 = true;
+}
+if(valid83){
+if(data107.arguments !== undefined){
+const _errs403 = errors;
+if(typeof data107.arguments !== "boolean"){
+return refuse(validate20, instancePath+path58 + i19+"/arguments", 28);
+}
+var valid83 = _errs403 === errors;
+}
+else {
+var valid83 = true;
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+path58 + i19, 18);
 }
 }
 if(props1 !== true){
@@ -3814,172 +3942,30 @@ props1 = true;
 }
 }
 else if(tag1 === "sockets"){
-const _errs392 = errors;
+const _errs405 = errors;
 if(true){
-if(isTable(data101)){
-let missing34;
-if((data101.ask === undefined) && (missing34 = "ask")){
-return refuse(validate20, instancePath+path57 + i18, lacking(missing34));
-}
-else {
-const _errs394 = errors;
-for(const key35 in data101){
-if(!((key35 === "ask") || (key35 === "port"))){
-return refuse(validate20, instancePath+path57 + i18, 0);
-break;
-}
-}
-if(_errs394 === errors){
-if(data101.ask !== undefined){
-let data150 = data101.ask;
-const _errs395 = errors;
-if(!isString(data150)){
-return refuse(validate20, instancePath+path57 + i18+path58, 1);
-}
-if("sockets" !== data150){
-return refuse(validate20, instancePath+path57 + i18+path58, 2);
-}
-var valid83 = _errs395 === errors;
-}
-else {
-var valid83 = true;
-}
-if(valid83){
-if(data101.port !== undefined){
-let data151 = data101.port;
-const _errs397 = errors;
-if(!(isInteger(data151))){
-return refuse(validate20, instancePath+path57 + i18+path59, 3);
-}
-if(errors === _errs397){
-if(isNumber(data151)){
-if(data151 > 65535 || isNaN(data151)){
-return refuse(validate20, instancePath+path57 + i18+path59, 43);
-}
-else {
-if(data151 < 1 || isNaN(data151)){
-return refuse(validate20, instancePath+path57 + i18+path59, 5);
-}
-}
-}
-}
-var valid83 = _errs397 === errors;
-}
-else {
-var valid83 = true;
-}
-}
-}
-}
-}
-else {
-return refuse(validate20, instancePath+path57 + i18, 18);
-}
-}
-if(props1 !== true){
-props1 = true;
-}
-}
-else if(tag1 === "journal"){
-const _errs399 = errors;
-if(true){
-if(isTable(data101)){
-if(data101.timeoutMs === undefined){
-data101.timeoutMs = 5000;
-}
+if(isTable(data107)){
 let missing35;
-if((((data101.ask === undefined) && (missing35 = "ask")) || ((data101.unit === undefined) && (missing35 = "unit"))) || ((data101.lines === undefined) && (missing35 = "lines"))){
-return refuse(validate20, instancePath+path57 + i18, lacking(missing35));
+if((data107.ask === undefined) && (missing35 = "ask")){
+return refuse(validate20, instancePath+path58 + i19, lacking(missing35));
 }
 else {
-const _errs401 = errors;
-for(const key36 in data101){
-if(!(((((key36 === "ask") || (key36 === "unit")) || (key36 === "lines")) || (key36 === "withinMs")) || (key36 === "timeoutMs"))){
-return refuse(validate20, instancePath+path57 + i18, 0);
+const _errs407 = errors;
+for(const key36 in data107){
+if(!((key36 === "ask") || (key36 === "port"))){
+return refuse(validate20, instancePath+path58 + i19, 0);
 break;
 }
 }
-if(_errs401 === errors){
-if(data101.ask !== undefined){
-let data152 = data101.ask;
-const _errs402 = errors;
-if(!isString(data152)){
-return refuse(validate20, instancePath+path57 + i18+path58, 1);
-}
-if("journal" !== data152){
-return refuse(validate20, instancePath+path57 + i18+path58, 2);
-}
-var valid85 = _errs402 === errors;
-}
-else {
-var valid85 = true;
-}
-if(valid85){
-if(data101.unit !== undefined){
-let data153 = data101.unit;
-const _errs404 = errors;
-if(true){
-if(isString(data153)){
-if(isLonger(data153, 256)){
-return refuse(validate20, instancePath+path57 + i18+path77, 50);
-}
-else {
-if(data153.length < 1){
-return refuse(validate20, instancePath+path57 + i18+path77, 21);
-}
-}
-}
-else {
-return refuse(validate20, instancePath+path57 + i18+path77, 1);
-}
-}
-var valid85 = _errs404 === errors;
-}
-else {
-var valid85 = true;
-}
-if(valid85){
-if(data101.lines !== undefined){
-let data154 = data101.lines;
-const _errs406 = errors;
-if(!(isInteger(data154))){
-return refuse(validate20, instancePath+path57 + i18+path78, 3);
-}
-if(errors === _errs406){
-if(isNumber(data154)){
-if(data154 > 1000 || isNaN(data154)){
-return refuse(validate20, instancePath+path57 + i18+path78, 54);
-}
-else {
-if(data154 < 1 || isNaN(data154)){
-return refuse(validate20, instancePath+path57 + i18+path78, 5);
-}
-}
-}
-}
-var valid85 = _errs406 === errors;
-}
-else {
-var valid85 = true;
-}
-if(valid85){
-if(data101.withinMs !== undefined){
-let data155 = data101.withinMs;
+if(_errs407 === errors){
+if(data107.ask !== undefined){
+let data156 = data107.ask;
 const _errs408 = errors;
-if(!(isInteger(data155))){
-return refuse(validate20, instancePath+path57 + i18+path79, 3);
+if(!isString(data156)){
+return refuse(validate20, instancePath+path58 + i19+path59, 1);
 }
-if(errors === _errs408){
-if(isNumber(data155)){
-if(data155 > 9007199254740991 || isNaN(data155)){
-return refuse(validate20, instancePath+path57 + i18+path79, 4);
-}
-else {
-if(data155 < 1000 || isNaN(data155)){
-return refuse(validate20, instancePath+path57 + i18+path79, 16);
-}
-}
-}
+if("sockets" !== data156){
+return refuse(validate20, instancePath+path58 + i19+path59, 2);
 }
 var valid85 = _errs408 === errors;
 }
@@ -3987,67 +3973,69 @@ else {
 var valid85 = true;
 }
 if(valid85){
-let data156 = data101.timeoutMs;
+if(data107.port !== undefined){
+let data157 = data107.port;
 const _errs410 = errors;
-if(!(isInteger(data156))){
-return refuse(validate20, instancePath+path57 + i18+path60, 3);
+if(!(isInteger(data157))){
+return refuse(validate20, instancePath+path58 + i19+path60, 3);
 }
 if(errors === _errs410){
-if(isNumber(data156)){
-if(data156 > 60000 || isNaN(data156)){
-return refuse(validate20, instancePath+path57 + i18+path60, 44);
+if(isNumber(data157)){
+if(data157 > 65535 || isNaN(data157)){
+return refuse(validate20, instancePath+path58 + i19+path60, 43);
 }
 else {
-if(data156 < 100 || isNaN(data156)){
-return refuse(validate20, instancePath+path57 + i18+path60, 45);
+if(data157 < 1 || isNaN(data157)){
+return refuse(validate20, instancePath+path58 + i19+path60, 5);
 }
 }
 }
 }
 var valid85 = _errs410 === errors;
 }
-}
+else {
+var valid85 = true;
 }
 }
 }
 }
 }
 else {
-return refuse(validate20, instancePath+path57 + i18, 18);
+return refuse(validate20, instancePath+path58 + i19, 18);
 }
 }
 if(props1 !== true){
 props1 = true;
 }
 }
-else if(tag1 === "health"){
+else if(tag1 === "journal"){
 const _errs412 = errors;
 if(true){
-if(isTable(data101)){
-if(data101.timeoutMs === undefined){
-data101.timeoutMs = 5000;
+if(isTable(data107)){
+if(data107.timeoutMs === undefined){
+data107.timeoutMs = 5000;
 }
 let missing36;
-if(((data101.ask === undefined) && (missing36 = "ask")) || ((data101.withinMs === undefined) && (missing36 = "withinMs"))){
-return refuse(validate20, instancePath+path57 + i18, lacking(missing36));
+if((((data107.ask === undefined) && (missing36 = "ask")) || ((data107.unit === undefined) && (missing36 = "unit"))) || ((data107.lines === undefined) && (missing36 = "lines"))){
+return refuse(validate20, instancePath+path58 + i19, lacking(missing36));
 }
 else {
 const _errs414 = errors;
-for(const key37 in data101){
-if(!((((key37 === "ask") || (key37 === "units")) || (key37 === "withinMs")) || (key37 === "timeoutMs"))){
-return refuse(validate20, instancePath+path57 + i18, 0);
+for(const key37 in data107){
+if(!(((((key37 === "ask") || (key37 === "unit")) || (key37 === "lines")) || (key37 === "withinMs")) || (key37 === "timeoutMs"))){
+return refuse(validate20, instancePath+path58 + i19, 0);
 break;
 }
 }
 if(_errs414 === errors){
-if(data101.ask !== undefined){
-let data157 = data101.ask;
+if(data107.ask !== undefined){
+let data158 = data107.ask;
 const _errs415 = errors;
-if(!isString(data157)){
-return refuse(validate20, instancePath+path57 + i18+path58, 1);
+if(!isString(data158)){
+return refuse(validate20, instancePath+path58 + i19+path59, 1);
 }
-if("health" !== data157){
-return refuse(validate20, instancePath+path57 + i18+path58, 2);
+if("journal" !== data158){
+return refuse(validate20, instancePath+path58 + i19+path59, 2);
 }
 var valid87 = _errs415 === errors;
 }
@@ -4055,44 +4043,22 @@ else {
 var valid87 = true;
 }
 if(valid87){
-if(data101.units !== undefined){
-let data158 = data101.units;
+if(data107.unit !== undefined){
+let data159 = data107.unit;
 const _errs417 = errors;
-if(true){
-if(isArray(data158)){
-if(data158.length > 256){
-return refuse(validate20, instancePath+path57 + i18+path80, 51);
-}
-else {
-var valid88 = true;
-const len22 = data158.length;
-for(let i22=0; i22<len22; i22++){
-let data159 = data158[i22];
-const _errs419 = errors;
 if(true){
 if(isString(data159)){
 if(isLonger(data159, 256)){
-return refuse(validate20, instancePath+path57 + i18+path81 + i22, 50);
+return refuse(validate20, instancePath+path58 + i19+path78, 50);
 }
 else {
 if(data159.length < 1){
-return refuse(validate20, instancePath+path57 + i18+path81 + i22, 21);
+return refuse(validate20, instancePath+path58 + i19+path78, 21);
 }
 }
 }
 else {
-return refuse(validate20, instancePath+path57 + i18+path81 + i22, 1);
-}
-}
-var valid88 = _errs419 === errors;
-if(!valid88){
-break;
-}
-}
-}
-}
-else {
-return refuse(validate20, instancePath+path57 + i18+path80, 14);
+return refuse(validate20, instancePath+path58 + i19+path78, 1);
 }
 }
 var valid87 = _errs417 === errors;
@@ -4101,20 +4067,44 @@ else {
 var valid87 = true;
 }
 if(valid87){
-if(data101.withinMs !== undefined){
-let data160 = data101.withinMs;
-const _errs421 = errors;
+if(data107.lines !== undefined){
+let data160 = data107.lines;
+const _errs419 = errors;
 if(!(isInteger(data160))){
-return refuse(validate20, instancePath+path57 + i18+path79, 3);
+return refuse(validate20, instancePath+path58 + i19+path79, 3);
 }
-if(errors === _errs421){
+if(errors === _errs419){
 if(isNumber(data160)){
-if(data160 > 9007199254740991 || isNaN(data160)){
-return refuse(validate20, instancePath+path57 + i18+path79, 4);
+if(data160 > 1000 || isNaN(data160)){
+return refuse(validate20, instancePath+path58 + i19+path79, 54);
 }
 else {
 if(data160 < 1 || isNaN(data160)){
-return refuse(validate20, instancePath+path57 + i18+path79, 5);
+return refuse(validate20, instancePath+path58 + i19+path79, 5);
+}
+}
+}
+}
+var valid87 = _errs419 === errors;
+}
+else {
+var valid87 = true;
+}
+if(valid87){
+if(data107.withinMs !== undefined){
+let data161 = data107.withinMs;
+const _errs421 = errors;
+if(!(isInteger(data161))){
+return refuse(validate20, instancePath+path58 + i19+path80, 3);
+}
+if(errors === _errs421){
+if(isNumber(data161)){
+if(data161 > 9007199254740991 || isNaN(data161)){
+return refuse(validate20, instancePath+path58 + i19+path80, 4);
+}
+else {
+if(data161 < 1000 || isNaN(data161)){
+return refuse(validate20, instancePath+path58 + i19+path80, 16);
 }
 }
 }
@@ -4125,19 +4115,19 @@ else {
 var valid87 = true;
 }
 if(valid87){
-let data161 = data101.timeoutMs;
+let data162 = data107.timeoutMs;
 const _errs423 = errors;
-if(!(isInteger(data161))){
-return refuse(validate20, instancePath+path57 + i18+path60, 3);
+if(!(isInteger(data162))){
+return refuse(validate20, instancePath+path58 + i19+path61, 3);
 }
 if(errors === _errs423){
-if(isNumber(data161)){
-if(data161 > 60000 || isNaN(data161)){
-return refuse(validate20, instancePath+path57 + i18+path60, 44);
+if(isNumber(data162)){
+if(data162 > 60000 || isNaN(data162)){
+return refuse(validate20, instancePath+path58 + i19+path61, 44);
 }
 else {
-if(data161 < 100 || isNaN(data161)){
-return refuse(validate20, instancePath+path57 + i18+path60, 45);
+if(data162 < 100 || isNaN(data162)){
+return refuse(validate20, instancePath+path58 + i19+path61, 45);
 }
 }
 }
@@ -4149,8 +4139,146 @@ var valid87 = _errs423 === errors;
 }
 }
 }
+}
 else {
-return refuse(validate20, instancePath+path57 + i18, 18);
+return refuse(validate20, instancePath+path58 + i19, 18);
+}
+}
+if(props1 !== true){
+props1 = true;
+}
+}
+else if(tag1 === "health"){
+const _errs425 = errors;
+if(true){
+if(isTable(data107)){
+if(data107.timeoutMs === undefined){
+data107.timeoutMs = 5000;
+}
+let missing37;
+if(((data107.ask === undefined) && (missing37 = "ask")) || ((data107.withinMs === undefined) && (missing37 = "withinMs"))){
+return refuse(validate20, instancePath+path58 + i19, lacking(missing37));
+}
+else {
+const _errs427 = errors;
+for(const key38 in data107){
+if(!((((key38 === "ask") || (key38 === "units")) || (key38 === "withinMs")) || (key38 === "timeoutMs"))){
+return refuse(validate20, instancePath+path58 + i19, 0);
+break;
+}
+}
+if(_errs427 === errors){
+if(data107.ask !== undefined){
+let data163 = data107.ask;
+const _errs428 = errors;
+if(!isString(data163)){
+return refuse(validate20, instancePath+path58 + i19+path59, 1);
+}
+if("health" !== data163){
+return refuse(validate20, instancePath+path58 + i19+path59, 2);
+}
+var valid89 = _errs428 === errors;
+}
+else {
+var valid89 = true;
+}
+if(valid89){
+if(data107.units !== undefined){
+let data164 = data107.units;
+const _errs430 = errors;
+if(true){
+if(isArray(data164)){
+if(data164.length > 256){
+return refuse(validate20, instancePath+path58 + i19+path81, 51);
+}
+else {
+var valid90 = true;
+const len23 = data164.length;
+for(let i23=0; i23<len23; i23++){
+let data165 = data164[i23];
+const _errs432 = errors;
+if(true){
+if(isString(data165)){
+if(isLonger(data165, 256)){
+return refuse(validate20, instancePath+path58 + i19+path82 + i23, 50);
+}
+else {
+if(data165.length < 1){
+return refuse(validate20, instancePath+path58 + i19+path82 + i23, 21);
+}
+}
+}
+else {
+return refuse(validate20, instancePath+path58 + i19+path82 + i23, 1);
+}
+}
+var valid90 = _errs432 === errors;
+if(!valid90){
+break;
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+path58 + i19+path81, 14);
+}
+}
+var valid89 = _errs430 === errors;
+}
+else {
+var valid89 = true;
+}
+if(valid89){
+if(data107.withinMs !== undefined){
+let data166 = data107.withinMs;
+const _errs434 = errors;
+if(!(isInteger(data166))){
+return refuse(validate20, instancePath+path58 + i19+path80, 3);
+}
+if(errors === _errs434){
+if(isNumber(data166)){
+if(data166 > 9007199254740991 || isNaN(data166)){
+return refuse(validate20, instancePath+path58 + i19+path80, 4);
+}
+else {
+if(data166 < 1 || isNaN(data166)){
+return refuse(validate20, instancePath+path58 + i19+path80, 5);
+}
+}
+}
+}
+var valid89 = _errs434 === errors;
+}
+else {
+var valid89 = true;
+}
+if(valid89){
+let data167 = data107.timeoutMs;
+const _errs436 = errors;
+if(!(isInteger(data167))){
+return refuse(validate20, instancePath+path58 + i19+path61, 3);
+}
+if(errors === _errs436){
+if(isNumber(data167)){
+if(data167 > 60000 || isNaN(data167)){
+return refuse(validate20, instancePath+path58 + i19+path61, 44);
+}
+else {
+if(data167 < 100 || isNaN(data167)){
+return refuse(validate20, instancePath+path58 + i19+path61, 45);
+}
+}
+}
+}
+var valid89 = _errs436 === errors;
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+path58 + i19, 18);
 }
 }
 if(props1 !== true){
@@ -4158,19 +4286,19 @@ props1 = true;
 }
 }
 else {
-return refuse(validate20, instancePath+path57 + i18, 55);
+return refuse(validate20, instancePath+path58 + i19, 55);
 }
 }
 else {
-return refuse(validate20, instancePath+path57 + i18, 56);
+return refuse(validate20, instancePath+path58 + i19, 56);
 }
 }
 else {
-return refuse(validate20, instancePath+path57 + i18, 18);
+return refuse(validate20, instancePath+path58 + i19, 18);
 }
 }
-var valid51 = _errs255 === errors;
-if(!valid51){
+var valid53 = _errs268 === errors;
+if(!valid53){
 break;
 }
 }
@@ -4178,128 +4306,128 @@ break;
 }
 }
 else {
-return refuse(validate20, instancePath+path56, 14);
+return refuse(validate20, instancePath+path57, 14);
 }
 }
-var valid50 = _errs253 === errors;
+var valid52 = _errs266 === errors;
 }
 else {
-var valid50 = true;
+var valid52 = true;
 }
-if(valid50){
+if(valid52){
 if(data.sealed !== undefined){
-let data162 = data.sealed;
-const _errs425 = errors;
+let data168 = data.sealed;
+const _errs438 = errors;
 if(true){
-if(isArray(data162)){
-if(data162.length > 200){
+if(isArray(data168)){
+if(data168.length > 200){
 return refuse(validate20, instancePath+path20, 23);
 }
 else {
-var valid89 = true;
-const len23 = data162.length;
-for(let i23=0; i23<len23; i23++){
-let data163 = data162[i23];
-const _errs427 = errors;
+var valid91 = true;
+const len24 = data168.length;
+for(let i24=0; i24<len24; i24++){
+let data169 = data168[i24];
+const _errs440 = errors;
 if(true){
-if(isTable(data163)){
-let missing37;
-if((((data163.name === undefined) && (missing37 = "name")) || ((data163.version === undefined) && (missing37 = "version"))) || ((data163.box === undefined) && (missing37 = "box"))){
-return refuse(validate20, instancePath+path21 + i23, lacking(missing37));
+if(isTable(data169)){
+let missing38;
+if((((data169.name === undefined) && (missing38 = "name")) || ((data169.version === undefined) && (missing38 = "version"))) || ((data169.box === undefined) && (missing38 = "box"))){
+return refuse(validate20, instancePath+path21 + i24, lacking(missing38));
 }
 else {
-const _errs429 = errors;
-for(const key38 in data163){
-if(!(((key38 === "name") || (key38 === "version")) || (key38 === "box"))){
-return refuse(validate20, instancePath+path21 + i23, 0);
+const _errs442 = errors;
+for(const key39 in data169){
+if(!(((key39 === "name") || (key39 === "version")) || (key39 === "box"))){
+return refuse(validate20, instancePath+path21 + i24, 0);
 break;
 }
 }
-if(_errs429 === errors){
-if(data163.name !== undefined){
-let data164 = data163.name;
-const _errs430 = errors;
+if(_errs442 === errors){
+if(data169.name !== undefined){
+let data170 = data169.name;
+const _errs443 = errors;
 if(true){
-if(isString(data164)){
-if(!pattern13.test(data164)){
-return refuse(validate20, instancePath+path21 + i23+path22, 24);
+if(isString(data170)){
+if(!pattern13.test(data170)){
+return refuse(validate20, instancePath+path21 + i24+path22, 24);
 }
 else {
-if(isLonger(data164, 200)){
-return refuse(validate20, instancePath+path21 + i23+path22, 25);
+if(isLonger(data170, 200)){
+return refuse(validate20, instancePath+path21 + i24+path22, 25);
 }
 }
 }
 else {
-return refuse(validate20, instancePath+path21 + i23+path22, 1);
+return refuse(validate20, instancePath+path21 + i24+path22, 1);
 }
 }
-var valid90 = _errs430 === errors;
-}
-else {
-var valid90 = true;
-}
-if(valid90){
-if(data163.version !== undefined){
-let data165 = data163.version;
-const _errs432 = errors;
-if(!(isInteger(data165))){
-return refuse(validate20, instancePath+path21 + i23+path23, 3);
-}
-if(errors === _errs432){
-if(isNumber(data165)){
-if(data165 > 9007199254740991 || isNaN(data165)){
-return refuse(validate20, instancePath+path21 + i23+path23, 4);
+var valid92 = _errs443 === errors;
 }
 else {
-if(data165 < 1 || isNaN(data165)){
-return refuse(validate20, instancePath+path21 + i23+path23, 5);
+var valid92 = true;
 }
+if(valid92){
+if(data169.version !== undefined){
+let data171 = data169.version;
+const _errs445 = errors;
+if(!(isInteger(data171))){
+return refuse(validate20, instancePath+path21 + i24+path23, 3);
 }
-}
-}
-var valid90 = _errs432 === errors;
+if(errors === _errs445){
+if(isNumber(data171)){
+if(data171 > 9007199254740991 || isNaN(data171)){
+return refuse(validate20, instancePath+path21 + i24+path23, 4);
 }
 else {
-var valid90 = true;
+if(data171 < 1 || isNaN(data171)){
+return refuse(validate20, instancePath+path21 + i24+path23, 5);
 }
-if(valid90){
-if(data163.box !== undefined){
-let data166 = data163.box;
-const _errs434 = errors;
+}
+}
+}
+var valid92 = _errs445 === errors;
+}
+else {
+var valid92 = true;
+}
+if(valid92){
+if(data169.box !== undefined){
+let data172 = data169.box;
+const _errs447 = errors;
 if(true){
-if(errors === _errs434){
-if(isString(data166)){
-if(!pattern14.test(data166)){
-return refuse(validate20, instancePath+path21 + i23+path24, 26);
+if(errors === _errs447){
+if(isString(data172)){
+if(!pattern14.test(data172)){
+return refuse(validate20, instancePath+path21 + i24+path24, 26);
 }
 else {
-if(isLonger(data166, 65536)){
-return refuse(validate20, instancePath+path21 + i23+path24, 27);
-}
-}
-}
-else {
-return refuse(validate20, instancePath+path21 + i23+path24, 1);
-}
-}
-}
-var valid90 = _errs434 === errors;
-}
-else {
-var valid90 = true;
-}
-}
-}
+if(isLonger(data172, 65536)){
+return refuse(validate20, instancePath+path21 + i24+path24, 27);
 }
 }
 }
 else {
-return refuse(validate20, instancePath+path21 + i23, 18);
+return refuse(validate20, instancePath+path21 + i24+path24, 1);
 }
 }
-var valid89 = _errs427 === errors;
-if(!valid89){
+}
+var valid92 = _errs447 === errors;
+}
+else {
+var valid92 = true;
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+path21 + i24, 18);
+}
+}
+var valid91 = _errs440 === errors;
+if(!valid91){
 break;
 }
 }
@@ -4309,10 +4437,10 @@ else {
 return refuse(validate20, instancePath+path20, 14);
 }
 }
-var valid50 = _errs425 === errors;
+var valid52 = _errs438 === errors;
 }
 else {
-var valid50 = true;
+var valid52 = true;
 }
 }
 }
@@ -4329,176 +4457,53 @@ props0 = true;
 }
 }
 else if(tag0 === "command"){
-const _errs436 = errors;
+const _errs449 = errors;
 if(true){
 if(isTable(data)){
-let missing38;
-if((((((data.type === undefined) && (missing38 = "type")) || ((data.command === undefined) && (missing38 = "command"))) || ((data.argv === undefined) && (missing38 = "argv"))) || ((data.tty === undefined) && (missing38 = "tty"))) || ((data.timeoutMs === undefined) && (missing38 = "timeoutMs"))){
-return refuse(validate20, instancePath, lacking(missing38));
+let missing39;
+if((((((data.type === undefined) && (missing39 = "type")) || ((data.command === undefined) && (missing39 = "command"))) || ((data.argv === undefined) && (missing39 = "argv"))) || ((data.tty === undefined) && (missing39 = "tty"))) || ((data.timeoutMs === undefined) && (missing39 = "timeoutMs"))){
+return refuse(validate20, instancePath, lacking(missing39));
 }
 else {
-const _errs438 = errors;
-for(const key39 in data){
-if(!(((((((key39 === "type") || (key39 === "command")) || (key39 === "argv")) || (key39 === "tty")) || (key39 === "timeoutMs")) || (key39 === "interactive")) || (key39 === "window"))){
+const _errs451 = errors;
+for(const key40 in data){
+if(!(((((((key40 === "type") || (key40 === "command")) || (key40 === "argv")) || (key40 === "tty")) || (key40 === "timeoutMs")) || (key40 === "interactive")) || (key40 === "window"))){
 return refuse(validate20, instancePath, 0);
 break;
 }
 }
-if(_errs438 === errors){
+if(_errs451 === errors){
 if(data.type !== undefined){
-let data167 = data.type;
-const _errs439 = errors;
-if(!isString(data167)){
+let data173 = data.type;
+const _errs452 = errors;
+if(!isString(data173)){
 return refuse(validate20, instancePath+path0, 1);
 }
-if("command" !== data167){
+if("command" !== data173){
 return refuse(validate20, instancePath+path0, 2);
 }
-var valid92 = _errs439 === errors;
+var valid94 = _errs452 === errors;
 }
 else {
-var valid92 = true;
+var valid94 = true;
 }
-if(valid92){
+if(valid94){
 if(data.command !== undefined){
-let data168 = data.command;
-const _errs441 = errors;
-if(true){
-if(isString(data168)){
-if(isLonger(data168, 64)){
-return refuse(validate20, instancePath+path82, 20);
-}
-else {
-if(data168.length < 1){
-return refuse(validate20, instancePath+path82, 21);
-}
-}
-}
-else {
-return refuse(validate20, instancePath+path82, 1);
-}
-}
-var valid92 = _errs441 === errors;
-}
-else {
-var valid92 = true;
-}
-if(valid92){
-if(data.argv !== undefined){
-let data169 = data.argv;
-const _errs443 = errors;
-if(true){
-if(isArray(data169)){
-if(data169.length > 256){
-return refuse(validate20, instancePath+path69, 51);
-}
-else {
-if(data169.length < 1){
-return refuse(validate20, instancePath+path69, 41);
-}
-else {
-var valid93 = true;
-const len24 = data169.length;
-for(let i24=0; i24<len24; i24++){
-let data170 = data169[i24];
-const _errs445 = errors;
-if(true){
-if(isString(data170)){
-if(isLonger(data170, 65536)){
-return refuse(validate20, instancePath+path70 + i24, 27);
-}
-}
-else {
-return refuse(validate20, instancePath+path70 + i24, 1);
-}
-}
-var valid93 = _errs445 === errors;
-if(!valid93){
-break;
-}
-}
-}
-}
-}
-else {
-return refuse(validate20, instancePath+path69, 14);
-}
-}
-var valid92 = _errs443 === errors;
-}
-else {
-var valid92 = true;
-}
-if(valid92){
-if(data.tty !== undefined){
-const _errs447 = errors;
-if(typeof data.tty !== "boolean"){
-return refuse(validate20, instancePath+path83, 28);
-}
-var valid92 = _errs447 === errors;
-}
-else {
-var valid92 = true;
-}
-if(valid92){
-if(data.timeoutMs !== undefined){
-let data172 = data.timeoutMs;
-const _errs449 = errors;
-if(!(isInteger(data172))){
-return refuse(validate20, instancePath+path60, 3);
-}
-if(errors === _errs449){
-if(isNumber(data172)){
-if(data172 > 86400000 || isNaN(data172)){
-return refuse(validate20, instancePath+path60, 57);
-}
-else {
-if(data172 < 1000 || isNaN(data172)){
-return refuse(validate20, instancePath+path60, 16);
-}
-}
-}
-}
-var valid92 = _errs449 === errors;
-}
-else {
-var valid92 = true;
-}
-if(valid92){
-if(data.interactive !== undefined){
-let data173 = data.interactive;
-const _errs451 = errors;
-if(true){
-if(isTable(data173)){
-let missing39;
-if(((data173.columns === undefined) && (missing39 = "columns")) || ((data173.rows === undefined) && (missing39 = "rows"))){
-return refuse(validate20, instancePath+path84, lacking(missing39));
-}
-else {
-const _errs453 = errors;
-for(const key40 in data173){
-if(!((key40 === "columns") || (key40 === "rows"))){
-return refuse(validate20, instancePath+path84, 0);
-break;
-}
-}
-if(_errs453 === errors){
-if(data173.columns !== undefined){
-let data174 = data173.columns;
+let data174 = data.command;
 const _errs454 = errors;
-if(!(isInteger(data174))){
-return refuse(validate20, instancePath+path85, 3);
-}
-if(errors === _errs454){
-if(isNumber(data174)){
-if(data174 > 1000 || isNaN(data174)){
-return refuse(validate20, instancePath+path85, 54);
+if(true){
+if(isString(data174)){
+if(isLonger(data174, 64)){
+return refuse(validate20, instancePath+path83, 20);
 }
 else {
-if(data174 < 1 || isNaN(data174)){
-return refuse(validate20, instancePath+path85, 5);
+if(data174.length < 1){
+return refuse(validate20, instancePath+path83, 21);
 }
 }
+}
+else {
+return refuse(validate20, instancePath+path83, 1);
 }
 }
 var valid94 = _errs454 === errors;
@@ -4507,22 +4512,44 @@ else {
 var valid94 = true;
 }
 if(valid94){
-if(data173.rows !== undefined){
-let data175 = data173.rows;
+if(data.argv !== undefined){
+let data175 = data.argv;
 const _errs456 = errors;
-if(!(isInteger(data175))){
-return refuse(validate20, instancePath+path86, 3);
-}
-if(errors === _errs456){
-if(isNumber(data175)){
-if(data175 > 1000 || isNaN(data175)){
-return refuse(validate20, instancePath+path86, 54);
+if(true){
+if(isArray(data175)){
+if(data175.length > 256){
+return refuse(validate20, instancePath+path70, 51);
 }
 else {
-if(data175 < 1 || isNaN(data175)){
-return refuse(validate20, instancePath+path86, 5);
+if(data175.length < 1){
+return refuse(validate20, instancePath+path70, 41);
+}
+else {
+var valid95 = true;
+const len25 = data175.length;
+for(let i25=0; i25<len25; i25++){
+let data176 = data175[i25];
+const _errs458 = errors;
+if(true){
+if(isString(data176)){
+if(isLonger(data176, 65536)){
+return refuse(validate20, instancePath+path71 + i25, 27);
 }
 }
+else {
+return refuse(validate20, instancePath+path71 + i25, 1);
+}
+}
+var valid95 = _errs458 === errors;
+if(!valid95){
+break;
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+path70, 14);
 }
 }
 var valid94 = _errs456 === errors;
@@ -4530,42 +4557,143 @@ var valid94 = _errs456 === errors;
 else {
 var valid94 = true;
 }
+if(valid94){
+if(data.tty !== undefined){
+const _errs460 = errors;
+if(typeof data.tty !== "boolean"){
+return refuse(validate20, instancePath+path84, 28);
 }
-}
-}
-}
-else {
-return refuse(validate20, instancePath+path84, 18);
-}
-}
-var valid92 = _errs451 === errors;
+var valid94 = _errs460 === errors;
 }
 else {
-var valid92 = true;
+var valid94 = true;
 }
-if(valid92){
-if(data.window !== undefined){
-let data176 = data.window;
-const _errs458 = errors;
-if(!(isInteger(data176))){
+if(valid94){
+if(data.timeoutMs !== undefined){
+let data178 = data.timeoutMs;
+const _errs462 = errors;
+if(!(isInteger(data178))){
+return refuse(validate20, instancePath+path61, 3);
+}
+if(errors === _errs462){
+if(isNumber(data178)){
+if(data178 > 86400000 || isNaN(data178)){
+return refuse(validate20, instancePath+path61, 57);
+}
+else {
+if(data178 < 1000 || isNaN(data178)){
+return refuse(validate20, instancePath+path61, 16);
+}
+}
+}
+}
+var valid94 = _errs462 === errors;
+}
+else {
+var valid94 = true;
+}
+if(valid94){
+if(data.interactive !== undefined){
+let data179 = data.interactive;
+const _errs464 = errors;
+if(true){
+if(isTable(data179)){
+let missing40;
+if(((data179.columns === undefined) && (missing40 = "columns")) || ((data179.rows === undefined) && (missing40 = "rows"))){
+return refuse(validate20, instancePath+path85, lacking(missing40));
+}
+else {
+const _errs466 = errors;
+for(const key41 in data179){
+if(!((key41 === "columns") || (key41 === "rows"))){
+return refuse(validate20, instancePath+path85, 0);
+break;
+}
+}
+if(_errs466 === errors){
+if(data179.columns !== undefined){
+let data180 = data179.columns;
+const _errs467 = errors;
+if(!(isInteger(data180))){
+return refuse(validate20, instancePath+path86, 3);
+}
+if(errors === _errs467){
+if(isNumber(data180)){
+if(data180 > 1000 || isNaN(data180)){
+return refuse(validate20, instancePath+path86, 54);
+}
+else {
+if(data180 < 1 || isNaN(data180)){
+return refuse(validate20, instancePath+path86, 5);
+}
+}
+}
+}
+var valid96 = _errs467 === errors;
+}
+else {
+var valid96 = true;
+}
+if(valid96){
+if(data179.rows !== undefined){
+let data181 = data179.rows;
+const _errs469 = errors;
+if(!(isInteger(data181))){
 return refuse(validate20, instancePath+path87, 3);
 }
-if(errors === _errs458){
-if(isNumber(data176)){
-if(data176 > 9007199254740991 || isNaN(data176)){
-return refuse(validate20, instancePath+path87, 4);
+if(errors === _errs469){
+if(isNumber(data181)){
+if(data181 > 1000 || isNaN(data181)){
+return refuse(validate20, instancePath+path87, 54);
 }
 else {
-if(data176 < 1 || isNaN(data176)){
+if(data181 < 1 || isNaN(data181)){
 return refuse(validate20, instancePath+path87, 5);
 }
 }
 }
 }
-var valid92 = _errs458 === errors;
+var valid96 = _errs469 === errors;
 }
 else {
-var valid92 = true;
+var valid96 = true;
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+path85, 18);
+}
+}
+var valid94 = _errs464 === errors;
+}
+else {
+var valid94 = true;
+}
+if(valid94){
+if(data.window !== undefined){
+let data182 = data.window;
+const _errs471 = errors;
+if(!(isInteger(data182))){
+return refuse(validate20, instancePath+path88, 3);
+}
+if(errors === _errs471){
+if(isNumber(data182)){
+if(data182 > 9007199254740991 || isNaN(data182)){
+return refuse(validate20, instancePath+path88, 4);
+}
+else {
+if(data182 < 1 || isNaN(data182)){
+return refuse(validate20, instancePath+path88, 5);
+}
+}
+}
+}
+var valid94 = _errs471 === errors;
+}
+else {
+var valid94 = true;
 }
 }
 }
@@ -4585,98 +4713,98 @@ props0 = true;
 }
 }
 else if(tag0 === "outputRead"){
-const _errs460 = errors;
+const _errs473 = errors;
 if(true){
 if(isTable(data)){
-let missing40;
-if(((((data.type === undefined) && (missing40 = "type")) || ((data.command === undefined) && (missing40 = "command"))) || ((data.stream === undefined) && (missing40 = "stream"))) || ((data.bytes === undefined) && (missing40 = "bytes"))){
-return refuse(validate20, instancePath, lacking(missing40));
+let missing41;
+if(((((data.type === undefined) && (missing41 = "type")) || ((data.command === undefined) && (missing41 = "command"))) || ((data.stream === undefined) && (missing41 = "stream"))) || ((data.bytes === undefined) && (missing41 = "bytes"))){
+return refuse(validate20, instancePath, lacking(missing41));
 }
 else {
-const _errs462 = errors;
-for(const key41 in data){
-if(!((((key41 === "type") || (key41 === "command")) || (key41 === "stream")) || (key41 === "bytes"))){
+const _errs475 = errors;
+for(const key42 in data){
+if(!((((key42 === "type") || (key42 === "command")) || (key42 === "stream")) || (key42 === "bytes"))){
 return refuse(validate20, instancePath, 0);
 break;
 }
 }
-if(_errs462 === errors){
+if(_errs475 === errors){
 if(data.type !== undefined){
-let data177 = data.type;
-const _errs463 = errors;
-if(!isString(data177)){
+let data183 = data.type;
+const _errs476 = errors;
+if(!isString(data183)){
 return refuse(validate20, instancePath+path0, 1);
 }
-if("outputRead" !== data177){
+if("outputRead" !== data183){
 return refuse(validate20, instancePath+path0, 2);
 }
-var valid96 = _errs463 === errors;
+var valid98 = _errs476 === errors;
 }
 else {
-var valid96 = true;
+var valid98 = true;
 }
-if(valid96){
+if(valid98){
 if(data.command !== undefined){
-let data178 = data.command;
-const _errs465 = errors;
+let data184 = data.command;
+const _errs478 = errors;
 if(true){
-if(isString(data178)){
-if(isLonger(data178, 64)){
-return refuse(validate20, instancePath+path82, 20);
+if(isString(data184)){
+if(isLonger(data184, 64)){
+return refuse(validate20, instancePath+path83, 20);
 }
 else {
-if(data178.length < 1){
-return refuse(validate20, instancePath+path82, 21);
+if(data184.length < 1){
+return refuse(validate20, instancePath+path83, 21);
 }
 }
 }
 else {
-return refuse(validate20, instancePath+path82, 1);
+return refuse(validate20, instancePath+path83, 1);
 }
 }
-var valid96 = _errs465 === errors;
+var valid98 = _errs478 === errors;
 }
 else {
-var valid96 = true;
+var valid98 = true;
 }
-if(valid96){
+if(valid98){
 if(data.stream !== undefined){
-let data179 = data.stream;
-const _errs467 = errors;
-if(!isString(data179)){
-return refuse(validate20, instancePath+path88, 1);
+let data185 = data.stream;
+const _errs480 = errors;
+if(!isString(data185)){
+return refuse(validate20, instancePath+path89, 1);
 }
-if(!(((data179 === "stdout") || (data179 === "stderr")) || (data179 === "terminal"))){
-return refuse(validate20, instancePath+path88, 49);
+if(!(((data185 === "stdout") || (data185 === "stderr")) || (data185 === "terminal"))){
+return refuse(validate20, instancePath+path89, 49);
 }
-var valid96 = _errs467 === errors;
+var valid98 = _errs480 === errors;
 }
 else {
-var valid96 = true;
+var valid98 = true;
 }
-if(valid96){
+if(valid98){
 if(data.bytes !== undefined){
-let data180 = data.bytes;
-const _errs469 = errors;
-if(!(isInteger(data180))){
-return refuse(validate20, instancePath+path89, 3);
+let data186 = data.bytes;
+const _errs482 = errors;
+if(!(isInteger(data186))){
+return refuse(validate20, instancePath+path90, 3);
 }
-if(errors === _errs469){
-if(isNumber(data180)){
-if(data180 > 9007199254740991 || isNaN(data180)){
-return refuse(validate20, instancePath+path89, 4);
-}
-else {
-if(data180 < 0 || isNaN(data180)){
-return refuse(validate20, instancePath+path89, 7);
-}
-}
-}
-}
-var valid96 = _errs469 === errors;
+if(errors === _errs482){
+if(isNumber(data186)){
+if(data186 > 9007199254740991 || isNaN(data186)){
+return refuse(validate20, instancePath+path90, 4);
 }
 else {
-var valid96 = true;
+if(data186 < 0 || isNaN(data186)){
+return refuse(validate20, instancePath+path90, 7);
+}
+}
+}
+}
+var valid98 = _errs482 === errors;
+}
+else {
+var valid98 = true;
 }
 }
 }
@@ -4693,124 +4821,124 @@ props0 = true;
 }
 }
 else if(tag0 === "type"){
-const _errs471 = errors;
+const _errs484 = errors;
 if(true){
 if(isTable(data)){
-let missing41;
-if(((((data.type === undefined) && (missing41 = "type")) || ((data.command === undefined) && (missing41 = "command"))) || ((data.at === undefined) && (missing41 = "at"))) || ((data.bytes === undefined) && (missing41 = "bytes"))){
-return refuse(validate20, instancePath, lacking(missing41));
+let missing42;
+if(((((data.type === undefined) && (missing42 = "type")) || ((data.command === undefined) && (missing42 = "command"))) || ((data.at === undefined) && (missing42 = "at"))) || ((data.bytes === undefined) && (missing42 = "bytes"))){
+return refuse(validate20, instancePath, lacking(missing42));
 }
 else {
-const _errs473 = errors;
-for(const key42 in data){
-if(!(((((key42 === "type") || (key42 === "command")) || (key42 === "at")) || (key42 === "bytes")) || (key42 === "last"))){
+const _errs486 = errors;
+for(const key43 in data){
+if(!(((((key43 === "type") || (key43 === "command")) || (key43 === "at")) || (key43 === "bytes")) || (key43 === "last"))){
 return refuse(validate20, instancePath, 0);
 break;
 }
 }
-if(_errs473 === errors){
+if(_errs486 === errors){
 if(data.type !== undefined){
-let data181 = data.type;
-const _errs474 = errors;
-if(!isString(data181)){
+let data187 = data.type;
+const _errs487 = errors;
+if(!isString(data187)){
 return refuse(validate20, instancePath+path0, 1);
 }
-if("type" !== data181){
+if("type" !== data187){
 return refuse(validate20, instancePath+path0, 2);
 }
-var valid98 = _errs474 === errors;
+var valid100 = _errs487 === errors;
 }
 else {
-var valid98 = true;
+var valid100 = true;
 }
-if(valid98){
+if(valid100){
 if(data.command !== undefined){
-let data182 = data.command;
-const _errs476 = errors;
+let data188 = data.command;
+const _errs489 = errors;
 if(true){
-if(isString(data182)){
-if(isLonger(data182, 64)){
-return refuse(validate20, instancePath+path82, 20);
+if(isString(data188)){
+if(isLonger(data188, 64)){
+return refuse(validate20, instancePath+path83, 20);
 }
 else {
-if(data182.length < 1){
-return refuse(validate20, instancePath+path82, 21);
+if(data188.length < 1){
+return refuse(validate20, instancePath+path83, 21);
 }
 }
 }
 else {
-return refuse(validate20, instancePath+path82, 1);
+return refuse(validate20, instancePath+path83, 1);
 }
 }
-var valid98 = _errs476 === errors;
+var valid100 = _errs489 === errors;
 }
 else {
-var valid98 = true;
+var valid100 = true;
 }
-if(valid98){
+if(valid100){
 if(data.at !== undefined){
-let data183 = data.at;
-const _errs478 = errors;
-if(!(isInteger(data183))){
-return refuse(validate20, instancePath+path90, 3);
+let data189 = data.at;
+const _errs491 = errors;
+if(!(isInteger(data189))){
+return refuse(validate20, instancePath+path91, 3);
 }
-if(errors === _errs478){
-if(isNumber(data183)){
-if(data183 > 9007199254740991 || isNaN(data183)){
-return refuse(validate20, instancePath+path90, 4);
-}
-else {
-if(data183 < 0 || isNaN(data183)){
-return refuse(validate20, instancePath+path90, 7);
-}
-}
-}
-}
-var valid98 = _errs478 === errors;
+if(errors === _errs491){
+if(isNumber(data189)){
+if(data189 > 9007199254740991 || isNaN(data189)){
+return refuse(validate20, instancePath+path91, 4);
 }
 else {
-var valid98 = true;
+if(data189 < 0 || isNaN(data189)){
+return refuse(validate20, instancePath+path91, 7);
 }
-if(valid98){
+}
+}
+}
+var valid100 = _errs491 === errors;
+}
+else {
+var valid100 = true;
+}
+if(valid100){
 if(data.bytes !== undefined){
-let data184 = data.bytes;
-const _errs480 = errors;
+let data190 = data.bytes;
+const _errs493 = errors;
 if(true){
-if(errors === _errs480){
-if(isString(data184)){
-if(!pattern14.test(data184)){
-return refuse(validate20, instancePath+path89, 26);
+if(errors === _errs493){
+if(isString(data190)){
+if(!pattern14.test(data190)){
+return refuse(validate20, instancePath+path90, 26);
 }
 else {
-if(isLonger(data184, 21848)){
-return refuse(validate20, instancePath+path89, 58);
+if(isLonger(data190, 21848)){
+return refuse(validate20, instancePath+path90, 58);
 }
 }
 }
 else {
-return refuse(validate20, instancePath+path89, 1);
+return refuse(validate20, instancePath+path90, 1);
 }
 }
 }
-var valid98 = _errs480 === errors;
+var valid100 = _errs493 === errors;
 }
 else {
-var valid98 = true;
+var valid100 = true;
 }
-if(valid98){
+if(valid100){
 if(data.last !== undefined){
-let data185 = data.last;
-const _errs482 = errors;
-if(typeof data185 !== "boolean"){
-return refuse(validate20, instancePath+path91, 28);
+let data191 = data.last;
+const _errs495 = errors;
+if(typeof data191 !== "boolean"){
+return refuse(validate20, instancePath+path92, 28);
 }
-if(true !== data185){
-return refuse(validate20, instancePath+path91, 2);
+if(true !== data191){
+return refuse(validate20, instancePath+path92, 2);
 }
-var valid98 = _errs482 === errors;
+var valid100 = _errs495 === errors;
 }
 else {
-var valid98 = true;
+var valid100 = true;
 }
 }
 }
@@ -4828,138 +4956,138 @@ props0 = true;
 }
 }
 else if(tag0 === "resize"){
-const _errs484 = errors;
+const _errs497 = errors;
 if(true){
 if(isTable(data)){
-let missing42;
-if((((data.type === undefined) && (missing42 = "type")) || ((data.command === undefined) && (missing42 = "command"))) || ((data.size === undefined) && (missing42 = "size"))){
-return refuse(validate20, instancePath, lacking(missing42));
+let missing43;
+if((((data.type === undefined) && (missing43 = "type")) || ((data.command === undefined) && (missing43 = "command"))) || ((data.size === undefined) && (missing43 = "size"))){
+return refuse(validate20, instancePath, lacking(missing43));
 }
 else {
-const _errs486 = errors;
-for(const key43 in data){
-if(!(((key43 === "type") || (key43 === "command")) || (key43 === "size"))){
+const _errs499 = errors;
+for(const key44 in data){
+if(!(((key44 === "type") || (key44 === "command")) || (key44 === "size"))){
 return refuse(validate20, instancePath, 0);
 break;
 }
 }
-if(_errs486 === errors){
+if(_errs499 === errors){
 if(data.type !== undefined){
-let data186 = data.type;
-const _errs487 = errors;
-if(!isString(data186)){
+let data192 = data.type;
+const _errs500 = errors;
+if(!isString(data192)){
 return refuse(validate20, instancePath+path0, 1);
 }
-if("resize" !== data186){
+if("resize" !== data192){
 return refuse(validate20, instancePath+path0, 2);
 }
-var valid100 = _errs487 === errors;
+var valid102 = _errs500 === errors;
 }
 else {
-var valid100 = true;
+var valid102 = true;
 }
-if(valid100){
+if(valid102){
 if(data.command !== undefined){
-let data187 = data.command;
-const _errs489 = errors;
+let data193 = data.command;
+const _errs502 = errors;
 if(true){
-if(isString(data187)){
-if(isLonger(data187, 64)){
-return refuse(validate20, instancePath+path82, 20);
+if(isString(data193)){
+if(isLonger(data193, 64)){
+return refuse(validate20, instancePath+path83, 20);
 }
 else {
-if(data187.length < 1){
-return refuse(validate20, instancePath+path82, 21);
+if(data193.length < 1){
+return refuse(validate20, instancePath+path83, 21);
 }
 }
 }
 else {
-return refuse(validate20, instancePath+path82, 1);
+return refuse(validate20, instancePath+path83, 1);
 }
 }
-var valid100 = _errs489 === errors;
+var valid102 = _errs502 === errors;
 }
 else {
-var valid100 = true;
+var valid102 = true;
 }
-if(valid100){
+if(valid102){
 if(data.size !== undefined){
-let data188 = data.size;
-const _errs491 = errors;
+let data194 = data.size;
+const _errs504 = errors;
 if(true){
-if(isTable(data188)){
-let missing43;
-if(((data188.columns === undefined) && (missing43 = "columns")) || ((data188.rows === undefined) && (missing43 = "rows"))){
-return refuse(validate20, instancePath+path92, lacking(missing43));
+if(isTable(data194)){
+let missing44;
+if(((data194.columns === undefined) && (missing44 = "columns")) || ((data194.rows === undefined) && (missing44 = "rows"))){
+return refuse(validate20, instancePath+path93, lacking(missing44));
 }
 else {
-const _errs493 = errors;
-for(const key44 in data188){
-if(!((key44 === "columns") || (key44 === "rows"))){
-return refuse(validate20, instancePath+path92, 0);
+const _errs506 = errors;
+for(const key45 in data194){
+if(!((key45 === "columns") || (key45 === "rows"))){
+return refuse(validate20, instancePath+path93, 0);
 break;
 }
 }
-if(_errs493 === errors){
-if(data188.columns !== undefined){
-let data189 = data188.columns;
-const _errs494 = errors;
-if(!(isInteger(data189))){
-return refuse(validate20, instancePath+path93, 3);
-}
-if(errors === _errs494){
-if(isNumber(data189)){
-if(data189 > 1000 || isNaN(data189)){
-return refuse(validate20, instancePath+path93, 54);
-}
-else {
-if(data189 < 1 || isNaN(data189)){
-return refuse(validate20, instancePath+path93, 5);
-}
-}
-}
-}
-var valid101 = _errs494 === errors;
-}
-else {
-var valid101 = true;
-}
-if(valid101){
-if(data188.rows !== undefined){
-let data190 = data188.rows;
-const _errs496 = errors;
-if(!(isInteger(data190))){
+if(_errs506 === errors){
+if(data194.columns !== undefined){
+let data195 = data194.columns;
+const _errs507 = errors;
+if(!(isInteger(data195))){
 return refuse(validate20, instancePath+path94, 3);
 }
-if(errors === _errs496){
-if(isNumber(data190)){
-if(data190 > 1000 || isNaN(data190)){
+if(errors === _errs507){
+if(isNumber(data195)){
+if(data195 > 1000 || isNaN(data195)){
 return refuse(validate20, instancePath+path94, 54);
 }
 else {
-if(data190 < 1 || isNaN(data190)){
+if(data195 < 1 || isNaN(data195)){
 return refuse(validate20, instancePath+path94, 5);
 }
 }
 }
 }
-var valid101 = _errs496 === errors;
+var valid103 = _errs507 === errors;
 }
 else {
-var valid101 = true;
+var valid103 = true;
+}
+if(valid103){
+if(data194.rows !== undefined){
+let data196 = data194.rows;
+const _errs509 = errors;
+if(!(isInteger(data196))){
+return refuse(validate20, instancePath+path95, 3);
+}
+if(errors === _errs509){
+if(isNumber(data196)){
+if(data196 > 1000 || isNaN(data196)){
+return refuse(validate20, instancePath+path95, 54);
+}
+else {
+if(data196 < 1 || isNaN(data196)){
+return refuse(validate20, instancePath+path95, 5);
+}
+}
+}
+}
+var valid103 = _errs509 === errors;
+}
+else {
+var valid103 = true;
 }
 }
 }
 }
 }
 else {
-return refuse(validate20, instancePath+path92, 18);
+return refuse(validate20, instancePath+path93, 18);
 }
 }
-var valid100 = _errs491 === errors;
+var valid102 = _errs504 === errors;
 }
 else {
-var valid100 = true;
+var valid102 = true;
 }
 }
 }
@@ -4975,59 +5103,59 @@ props0 = true;
 }
 }
 else if(tag0 === "hangUp"){
-const _errs498 = errors;
+const _errs511 = errors;
 if(true){
 if(isTable(data)){
-let missing44;
-if(((data.type === undefined) && (missing44 = "type")) || ((data.command === undefined) && (missing44 = "command"))){
-return refuse(validate20, instancePath, lacking(missing44));
+let missing45;
+if(((data.type === undefined) && (missing45 = "type")) || ((data.command === undefined) && (missing45 = "command"))){
+return refuse(validate20, instancePath, lacking(missing45));
 }
 else {
-const _errs500 = errors;
-for(const key45 in data){
-if(!((key45 === "type") || (key45 === "command"))){
+const _errs513 = errors;
+for(const key46 in data){
+if(!((key46 === "type") || (key46 === "command"))){
 return refuse(validate20, instancePath, 0);
 break;
 }
 }
-if(_errs500 === errors){
+if(_errs513 === errors){
 if(data.type !== undefined){
-let data191 = data.type;
-const _errs501 = errors;
-if(!isString(data191)){
+let data197 = data.type;
+const _errs514 = errors;
+if(!isString(data197)){
 return refuse(validate20, instancePath+path0, 1);
 }
-if("hangUp" !== data191){
+if("hangUp" !== data197){
 return refuse(validate20, instancePath+path0, 2);
 }
-var valid103 = _errs501 === errors;
+var valid105 = _errs514 === errors;
 }
 else {
-var valid103 = true;
+var valid105 = true;
 }
-if(valid103){
+if(valid105){
 if(data.command !== undefined){
-let data192 = data.command;
-const _errs503 = errors;
+let data198 = data.command;
+const _errs516 = errors;
 if(true){
-if(isString(data192)){
-if(isLonger(data192, 64)){
-return refuse(validate20, instancePath+path82, 20);
+if(isString(data198)){
+if(isLonger(data198, 64)){
+return refuse(validate20, instancePath+path83, 20);
 }
 else {
-if(data192.length < 1){
-return refuse(validate20, instancePath+path82, 21);
+if(data198.length < 1){
+return refuse(validate20, instancePath+path83, 21);
 }
 }
 }
 else {
-return refuse(validate20, instancePath+path82, 1);
+return refuse(validate20, instancePath+path83, 1);
 }
 }
-var valid103 = _errs503 === errors;
+var valid105 = _errs516 === errors;
 }
 else {
-var valid103 = true;
+var valid105 = true;
 }
 }
 }
@@ -5042,47 +5170,47 @@ props0 = true;
 }
 }
 else if(tag0 === "exchange"){
-const _errs505 = errors;
+const _errs518 = errors;
 if(true){
 if(isTable(data)){
-let missing45;
-if((((((data.type === undefined) && (missing45 = "type")) || ((data.id === undefined) && (missing45 = "id"))) || ((data.worker === undefined) && (missing45 = "worker"))) || ((data.body === undefined) && (missing45 = "body"))) || ((data.start === undefined) && (missing45 = "start"))){
-return refuse(validate20, instancePath, lacking(missing45));
+let missing46;
+if((((((data.type === undefined) && (missing46 = "type")) || ((data.id === undefined) && (missing46 = "id"))) || ((data.worker === undefined) && (missing46 = "worker"))) || ((data.body === undefined) && (missing46 = "body"))) || ((data.start === undefined) && (missing46 = "start"))){
+return refuse(validate20, instancePath, lacking(missing46));
 }
 else {
-const _errs507 = errors;
-for(const key46 in data){
-if(!(((((key46 === "type") || (key46 === "id")) || (key46 === "worker")) || (key46 === "body")) || (key46 === "start"))){
+const _errs520 = errors;
+for(const key47 in data){
+if(!(((((key47 === "type") || (key47 === "id")) || (key47 === "worker")) || (key47 === "body")) || (key47 === "start"))){
 return refuse(validate20, instancePath, 0);
 break;
 }
 }
-if(_errs507 === errors){
+if(_errs520 === errors){
 if(data.type !== undefined){
-let data193 = data.type;
-const _errs508 = errors;
-if(!isString(data193)){
+let data199 = data.type;
+const _errs521 = errors;
+if(!isString(data199)){
 return refuse(validate20, instancePath+path0, 1);
 }
-if("exchange" !== data193){
+if("exchange" !== data199){
 return refuse(validate20, instancePath+path0, 2);
 }
-var valid105 = _errs508 === errors;
+var valid107 = _errs521 === errors;
 }
 else {
-var valid105 = true;
+var valid107 = true;
 }
-if(valid105){
+if(valid107){
 if(data.id !== undefined){
-let data194 = data.id;
-const _errs510 = errors;
+let data200 = data.id;
+const _errs523 = errors;
 if(true){
-if(isString(data194)){
-if(isLonger(data194, 64)){
+if(isString(data200)){
+if(isLonger(data200, 64)){
 return refuse(validate20, instancePath+path17, 20);
 }
 else {
-if(data194.length < 1){
+if(data200.length < 1){
 return refuse(validate20, instancePath+path17, 21);
 }
 }
@@ -5091,51 +5219,51 @@ else {
 return refuse(validate20, instancePath+path17, 1);
 }
 }
-var valid105 = _errs510 === errors;
+var valid107 = _errs523 === errors;
 }
 else {
-var valid105 = true;
+var valid107 = true;
 }
-if(valid105){
+if(valid107){
 if(data.worker !== undefined){
-let data195 = data.worker;
-const _errs512 = errors;
+let data201 = data.worker;
+const _errs525 = errors;
 if(true){
-if(isString(data195)){
-if(!pattern32.test(data195)){
-return refuse(validate20, instancePath+path95, 59);
+if(isString(data201)){
+if(!pattern35.test(data201)){
+return refuse(validate20, instancePath+path96, 59);
 }
 }
 else {
-return refuse(validate20, instancePath+path95, 1);
+return refuse(validate20, instancePath+path96, 1);
 }
 }
-var valid105 = _errs512 === errors;
+var valid107 = _errs525 === errors;
 }
 else {
-var valid105 = true;
+var valid107 = true;
 }
-if(valid105){
+if(valid107){
 if(data.body !== undefined){
-const _errs514 = errors;
+const _errs527 = errors;
 if(typeof data.body !== "string"){
 return refuse(validate20, instancePath+"/body", 1);
 }
-var valid105 = _errs514 === errors;
+var valid107 = _errs527 === errors;
 }
 else {
-var valid105 = true;
+var valid107 = true;
 }
-if(valid105){
+if(valid107){
 if(data.start !== undefined){
-const _errs516 = errors;
+const _errs529 = errors;
 if(typeof data.start !== "boolean"){
 return refuse(validate20, instancePath+path51, 28);
 }
-var valid105 = _errs516 === errors;
+var valid107 = _errs529 === errors;
 }
 else {
-var valid105 = true;
+var valid107 = true;
 }
 }
 }
@@ -5153,28 +5281,28 @@ props0 = true;
 }
 }
 else if(tag0 === "gather"){
-const _errs518 = errors;
+const _errs531 = errors;
 if(true){
 if(isTable(data)){
-let missing46;
-if((data.type === undefined) && (missing46 = "type")){
-return refuse(validate20, instancePath, lacking(missing46));
+let missing47;
+if((data.type === undefined) && (missing47 = "type")){
+return refuse(validate20, instancePath, lacking(missing47));
 }
 else {
-const _errs520 = errors;
-for(const key47 in data){
-if(!(key47 === "type")){
+const _errs533 = errors;
+for(const key48 in data){
+if(!(key48 === "type")){
 return refuse(validate20, instancePath, 0);
 break;
 }
 }
-if(_errs520 === errors){
+if(_errs533 === errors){
 if(data.type !== undefined){
-let data198 = data.type;
-if(!isString(data198)){
+let data204 = data.type;
+if(!isString(data204)){
 return refuse(validate20, instancePath+path0, 1);
 }
-if("gather" !== data198){
+if("gather" !== data204){
 return refuse(validate20, instancePath+path0, 2);
 }
 }
@@ -5190,98 +5318,98 @@ props0 = true;
 }
 }
 else if(tag0 === "outputHeld"){
-const _errs523 = errors;
+const _errs536 = errors;
 if(true){
 if(isTable(data)){
-let missing47;
-if(((((data.type === undefined) && (missing47 = "type")) || ((data.of === undefined) && (missing47 = "of"))) || ((data.stream === undefined) && (missing47 = "stream"))) || ((data.bytes === undefined) && (missing47 = "bytes"))){
-return refuse(validate20, instancePath, lacking(missing47));
+let missing48;
+if(((((data.type === undefined) && (missing48 = "type")) || ((data.of === undefined) && (missing48 = "of"))) || ((data.stream === undefined) && (missing48 = "stream"))) || ((data.bytes === undefined) && (missing48 = "bytes"))){
+return refuse(validate20, instancePath, lacking(missing48));
 }
 else {
-const _errs525 = errors;
-for(const key48 in data){
-if(!((((key48 === "type") || (key48 === "of")) || (key48 === "stream")) || (key48 === "bytes"))){
+const _errs538 = errors;
+for(const key49 in data){
+if(!((((key49 === "type") || (key49 === "of")) || (key49 === "stream")) || (key49 === "bytes"))){
 return refuse(validate20, instancePath, 0);
 break;
 }
 }
-if(_errs525 === errors){
+if(_errs538 === errors){
 if(data.type !== undefined){
-let data199 = data.type;
-const _errs526 = errors;
-if(!isString(data199)){
+let data205 = data.type;
+const _errs539 = errors;
+if(!isString(data205)){
 return refuse(validate20, instancePath+path0, 1);
 }
-if("outputHeld" !== data199){
+if("outputHeld" !== data205){
 return refuse(validate20, instancePath+path0, 2);
 }
-var valid109 = _errs526 === errors;
+var valid111 = _errs539 === errors;
 }
 else {
-var valid109 = true;
+var valid111 = true;
 }
-if(valid109){
+if(valid111){
 if(data.of !== undefined){
-let data200 = data.of;
-const _errs528 = errors;
+let data206 = data.of;
+const _errs541 = errors;
 if(true){
-if(isString(data200)){
-if(isLonger(data200, 400)){
-return refuse(validate20, instancePath+path96, 60);
+if(isString(data206)){
+if(isLonger(data206, 400)){
+return refuse(validate20, instancePath+path97, 60);
 }
 else {
-if(data200.length < 1){
-return refuse(validate20, instancePath+path96, 21);
+if(data206.length < 1){
+return refuse(validate20, instancePath+path97, 21);
 }
 }
 }
 else {
-return refuse(validate20, instancePath+path96, 1);
+return refuse(validate20, instancePath+path97, 1);
 }
 }
-var valid109 = _errs528 === errors;
+var valid111 = _errs541 === errors;
 }
 else {
-var valid109 = true;
+var valid111 = true;
 }
-if(valid109){
+if(valid111){
 if(data.stream !== undefined){
-let data201 = data.stream;
-const _errs530 = errors;
-if(!isString(data201)){
-return refuse(validate20, instancePath+path88, 1);
+let data207 = data.stream;
+const _errs543 = errors;
+if(!isString(data207)){
+return refuse(validate20, instancePath+path89, 1);
 }
-if(!(((data201 === "stdout") || (data201 === "stderr")) || (data201 === "terminal"))){
-return refuse(validate20, instancePath+path88, 49);
+if(!(((data207 === "stdout") || (data207 === "stderr")) || (data207 === "terminal"))){
+return refuse(validate20, instancePath+path89, 49);
 }
-var valid109 = _errs530 === errors;
+var valid111 = _errs543 === errors;
 }
 else {
-var valid109 = true;
+var valid111 = true;
 }
-if(valid109){
+if(valid111){
 if(data.bytes !== undefined){
-let data202 = data.bytes;
-const _errs532 = errors;
-if(!(isInteger(data202))){
-return refuse(validate20, instancePath+path89, 3);
+let data208 = data.bytes;
+const _errs545 = errors;
+if(!(isInteger(data208))){
+return refuse(validate20, instancePath+path90, 3);
 }
-if(errors === _errs532){
-if(isNumber(data202)){
-if(data202 > 9007199254740991 || isNaN(data202)){
-return refuse(validate20, instancePath+path89, 4);
-}
-else {
-if(data202 < 0 || isNaN(data202)){
-return refuse(validate20, instancePath+path89, 7);
-}
-}
-}
-}
-var valid109 = _errs532 === errors;
+if(errors === _errs545){
+if(isNumber(data208)){
+if(data208 > 9007199254740991 || isNaN(data208)){
+return refuse(validate20, instancePath+path90, 4);
 }
 else {
-var valid109 = true;
+if(data208 < 0 || isNaN(data208)){
+return refuse(validate20, instancePath+path90, 7);
+}
+}
+}
+}
+var valid111 = _errs545 === errors;
+}
+else {
+var valid111 = true;
 }
 }
 }
@@ -5298,54 +5426,54 @@ props0 = true;
 }
 }
 else if(tag0 === "certificate"){
-const _errs534 = errors;
+const _errs547 = errors;
 if(true){
 if(isTable(data)){
-let missing48;
-if(((data.type === undefined) && (missing48 = "type")) || ((data.certificate === undefined) && (missing48 = "certificate"))){
-return refuse(validate20, instancePath, lacking(missing48));
+let missing49;
+if(((data.type === undefined) && (missing49 = "type")) || ((data.certificate === undefined) && (missing49 = "certificate"))){
+return refuse(validate20, instancePath, lacking(missing49));
 }
 else {
-const _errs536 = errors;
-for(const key49 in data){
-if(!((key49 === "type") || (key49 === "certificate"))){
+const _errs549 = errors;
+for(const key50 in data){
+if(!((key50 === "type") || (key50 === "certificate"))){
 return refuse(validate20, instancePath, 0);
 break;
 }
 }
-if(_errs536 === errors){
+if(_errs549 === errors){
 if(data.type !== undefined){
-let data203 = data.type;
-const _errs537 = errors;
-if(!isString(data203)){
+let data209 = data.type;
+const _errs550 = errors;
+if(!isString(data209)){
 return refuse(validate20, instancePath+path0, 1);
 }
-if("certificate" !== data203){
+if("certificate" !== data209){
 return refuse(validate20, instancePath+path0, 2);
 }
-var valid111 = _errs537 === errors;
+var valid113 = _errs550 === errors;
 }
 else {
-var valid111 = true;
+var valid113 = true;
 }
-if(valid111){
+if(valid113){
 if(data.certificate !== undefined){
-let data204 = data.certificate;
-const _errs539 = errors;
+let data210 = data.certificate;
+const _errs552 = errors;
 if(true){
-if(isString(data204)){
-if(isLonger(data204, 8192)){
-return refuse(validate20, instancePath+path97, 61);
+if(isString(data210)){
+if(isLonger(data210, 8192)){
+return refuse(validate20, instancePath+path98, 61);
 }
 }
 else {
-return refuse(validate20, instancePath+path97, 1);
+return refuse(validate20, instancePath+path98, 1);
 }
 }
-var valid111 = _errs539 === errors;
+var valid113 = _errs552 === errors;
 }
 else {
-var valid111 = true;
+var valid113 = true;
 }
 }
 }
@@ -5360,92 +5488,92 @@ props0 = true;
 }
 }
 else if(tag0 === "packs"){
-const _errs541 = errors;
+const _errs554 = errors;
 if(true){
 if(isTable(data)){
-let missing49;
-if(((((data.type === undefined) && (missing49 = "type")) || ((data.admitted === undefined) && (missing49 = "admitted"))) || ((data.signature === undefined) && (missing49 = "signature"))) || ((data.certificate === undefined) && (missing49 = "certificate"))){
-return refuse(validate20, instancePath, lacking(missing49));
+let missing50;
+if(((((data.type === undefined) && (missing50 = "type")) || ((data.admitted === undefined) && (missing50 = "admitted"))) || ((data.signature === undefined) && (missing50 = "signature"))) || ((data.certificate === undefined) && (missing50 = "certificate"))){
+return refuse(validate20, instancePath, lacking(missing50));
 }
 else {
-const _errs543 = errors;
-for(const key50 in data){
-if(!((((key50 === "type") || (key50 === "admitted")) || (key50 === "signature")) || (key50 === "certificate"))){
+const _errs556 = errors;
+for(const key51 in data){
+if(!((((key51 === "type") || (key51 === "admitted")) || (key51 === "signature")) || (key51 === "certificate"))){
 return refuse(validate20, instancePath, 0);
 break;
 }
 }
-if(_errs543 === errors){
+if(_errs556 === errors){
 if(data.type !== undefined){
-let data205 = data.type;
-const _errs544 = errors;
-if(!isString(data205)){
+let data211 = data.type;
+const _errs557 = errors;
+if(!isString(data211)){
 return refuse(validate20, instancePath+path0, 1);
 }
-if("packs" !== data205){
+if("packs" !== data211){
 return refuse(validate20, instancePath+path0, 2);
 }
-var valid113 = _errs544 === errors;
+var valid115 = _errs557 === errors;
 }
 else {
-var valid113 = true;
+var valid115 = true;
 }
-if(valid113){
+if(valid115){
 if(data.admitted !== undefined){
-let data206 = data.admitted;
-const _errs546 = errors;
+let data212 = data.admitted;
+const _errs559 = errors;
 if(true){
-if(isString(data206)){
-if(isLonger(data206, 32768)){
-return refuse(validate20, instancePath+path98, 19);
-}
-}
-else {
-return refuse(validate20, instancePath+path98, 1);
-}
-}
-var valid113 = _errs546 === errors;
-}
-else {
-var valid113 = true;
-}
-if(valid113){
-if(data.signature !== undefined){
-let data207 = data.signature;
-const _errs548 = errors;
-if(true){
-if(isString(data207)){
-if(isLonger(data207, 256)){
-return refuse(validate20, instancePath+path99, 50);
+if(isString(data212)){
+if(isLonger(data212, 32768)){
+return refuse(validate20, instancePath+path99, 19);
 }
 }
 else {
 return refuse(validate20, instancePath+path99, 1);
 }
 }
-var valid113 = _errs548 === errors;
+var valid115 = _errs559 === errors;
 }
 else {
-var valid113 = true;
+var valid115 = true;
 }
-if(valid113){
-if(data.certificate !== undefined){
-let data208 = data.certificate;
-const _errs550 = errors;
+if(valid115){
+if(data.signature !== undefined){
+let data213 = data.signature;
+const _errs561 = errors;
 if(true){
-if(isString(data208)){
-if(isLonger(data208, 8192)){
-return refuse(validate20, instancePath+path97, 61);
+if(isString(data213)){
+if(isLonger(data213, 256)){
+return refuse(validate20, instancePath+path100, 50);
 }
 }
 else {
-return refuse(validate20, instancePath+path97, 1);
+return refuse(validate20, instancePath+path100, 1);
 }
 }
-var valid113 = _errs550 === errors;
+var valid115 = _errs561 === errors;
 }
 else {
-var valid113 = true;
+var valid115 = true;
+}
+if(valid115){
+if(data.certificate !== undefined){
+let data214 = data.certificate;
+const _errs563 = errors;
+if(true){
+if(isString(data214)){
+if(isLonger(data214, 8192)){
+return refuse(validate20, instancePath+path98, 61);
+}
+}
+else {
+return refuse(validate20, instancePath+path98, 1);
+}
+}
+var valid115 = _errs563 === errors;
+}
+else {
+var valid115 = true;
 }
 }
 }
@@ -5462,68 +5590,68 @@ props0 = true;
 }
 }
 else if(tag0 === "addresses"){
-const _errs552 = errors;
+const _errs565 = errors;
 if(true){
 if(isTable(data)){
-let missing50;
-if((((data.type === undefined) && (missing50 = "type")) || ((data.addresses === undefined) && (missing50 = "addresses"))) || ((data.standbys === undefined) && (missing50 = "standbys"))){
-return refuse(validate20, instancePath, lacking(missing50));
+let missing51;
+if((((data.type === undefined) && (missing51 = "type")) || ((data.addresses === undefined) && (missing51 = "addresses"))) || ((data.standbys === undefined) && (missing51 = "standbys"))){
+return refuse(validate20, instancePath, lacking(missing51));
 }
 else {
-const _errs554 = errors;
-for(const key51 in data){
-if(!(((key51 === "type") || (key51 === "addresses")) || (key51 === "standbys"))){
+const _errs567 = errors;
+for(const key52 in data){
+if(!(((key52 === "type") || (key52 === "addresses")) || (key52 === "standbys"))){
 return refuse(validate20, instancePath, 0);
 break;
 }
 }
-if(_errs554 === errors){
+if(_errs567 === errors){
 if(data.type !== undefined){
-let data209 = data.type;
-const _errs555 = errors;
-if(!isString(data209)){
+let data215 = data.type;
+const _errs568 = errors;
+if(!isString(data215)){
 return refuse(validate20, instancePath+path0, 1);
 }
-if("addresses" !== data209){
+if("addresses" !== data215){
 return refuse(validate20, instancePath+path0, 2);
 }
-var valid115 = _errs555 === errors;
+var valid117 = _errs568 === errors;
 }
 else {
-var valid115 = true;
+var valid117 = true;
 }
-if(valid115){
+if(valid117){
 if(data.addresses !== undefined){
-let data210 = data.addresses;
-const _errs557 = errors;
+let data216 = data.addresses;
+const _errs570 = errors;
 if(true){
-if(isArray(data210)){
-if(data210.length > 8){
+if(isArray(data216)){
+if(data216.length > 8){
 return refuse(validate20, instancePath+path9, 11);
 }
 else {
-var valid116 = true;
-const len25 = data210.length;
-for(let i25=0; i25<len25; i25++){
-let data211 = data210[i25];
-const _errs559 = errors;
+var valid118 = true;
+const len26 = data216.length;
+for(let i26=0; i26<len26; i26++){
+let data217 = data216[i26];
+const _errs572 = errors;
 if(true){
-if(isString(data211)){
-if(!pattern9.test(data211)){
-return refuse(validate20, instancePath+path10 + i25, 12);
+if(isString(data217)){
+if(!pattern9.test(data217)){
+return refuse(validate20, instancePath+path10 + i26, 12);
 }
 else {
-if(isLonger(data211, 300)){
-return refuse(validate20, instancePath+path10 + i25, 13);
+if(isLonger(data217, 300)){
+return refuse(validate20, instancePath+path10 + i26, 13);
 }
 }
 }
 else {
-return refuse(validate20, instancePath+path10 + i25, 1);
+return refuse(validate20, instancePath+path10 + i26, 1);
 }
 }
-var valid116 = _errs559 === errors;
-if(!valid116){
+var valid118 = _errs572 === errors;
+if(!valid118){
 break;
 }
 }
@@ -5533,43 +5661,43 @@ else {
 return refuse(validate20, instancePath+path9, 14);
 }
 }
-var valid115 = _errs557 === errors;
-}
-else {
-var valid115 = true;
-}
-if(valid115){
-if(data.standbys !== undefined){
-let data212 = data.standbys;
-const _errs561 = errors;
-if(true){
-if(isArray(data212)){
-if(data212.length > 8){
-return refuse(validate20, instancePath+path11, 11);
+var valid117 = _errs570 === errors;
 }
 else {
 var valid117 = true;
-const len26 = data212.length;
-for(let i26=0; i26<len26; i26++){
-let data213 = data212[i26];
-const _errs563 = errors;
+}
+if(valid117){
+if(data.standbys !== undefined){
+let data218 = data.standbys;
+const _errs574 = errors;
 if(true){
-if(isString(data213)){
-if(!pattern9.test(data213)){
-return refuse(validate20, instancePath+path12 + i26, 12);
+if(isArray(data218)){
+if(data218.length > 8){
+return refuse(validate20, instancePath+path11, 11);
 }
 else {
-if(isLonger(data213, 300)){
-return refuse(validate20, instancePath+path12 + i26, 13);
+var valid119 = true;
+const len27 = data218.length;
+for(let i27=0; i27<len27; i27++){
+let data219 = data218[i27];
+const _errs576 = errors;
+if(true){
+if(isString(data219)){
+if(!pattern9.test(data219)){
+return refuse(validate20, instancePath+path12 + i27, 12);
+}
+else {
+if(isLonger(data219, 300)){
+return refuse(validate20, instancePath+path12 + i27, 13);
 }
 }
 }
 else {
-return refuse(validate20, instancePath+path12 + i26, 1);
+return refuse(validate20, instancePath+path12 + i27, 1);
 }
 }
-var valid117 = _errs563 === errors;
-if(!valid117){
+var valid119 = _errs576 === errors;
+if(!valid119){
 break;
 }
 }
@@ -5579,10 +5707,10 @@ else {
 return refuse(validate20, instancePath+path11, 14);
 }
 }
-var valid115 = _errs561 === errors;
+var valid117 = _errs574 === errors;
 }
 else {
-var valid115 = true;
+var valid117 = true;
 }
 }
 }
@@ -5598,28 +5726,28 @@ props0 = true;
 }
 }
 else if(tag0 === "restart"){
-const _errs565 = errors;
+const _errs578 = errors;
 if(true){
 if(isTable(data)){
-let missing51;
-if((data.type === undefined) && (missing51 = "type")){
-return refuse(validate20, instancePath, lacking(missing51));
+let missing52;
+if((data.type === undefined) && (missing52 = "type")){
+return refuse(validate20, instancePath, lacking(missing52));
 }
 else {
-const _errs567 = errors;
-for(const key52 in data){
-if(!(key52 === "type")){
+const _errs580 = errors;
+for(const key53 in data){
+if(!(key53 === "type")){
 return refuse(validate20, instancePath, 0);
 break;
 }
 }
-if(_errs567 === errors){
+if(_errs580 === errors){
 if(data.type !== undefined){
-let data214 = data.type;
-if(!isString(data214)){
+let data220 = data.type;
+if(!isString(data220)){
 return refuse(validate20, instancePath+path0, 1);
 }
-if("restart" !== data214){
+if("restart" !== data220){
 return refuse(validate20, instancePath+path0, 2);
 }
 }
@@ -5635,59 +5763,59 @@ props0 = true;
 }
 }
 else if(tag0 === "goAway"){
-const _errs570 = errors;
+const _errs583 = errors;
 if(true){
 if(isTable(data)){
-let missing52;
-if(((data.type === undefined) && (missing52 = "type")) || ((data.spreadMs === undefined) && (missing52 = "spreadMs"))){
-return refuse(validate20, instancePath, lacking(missing52));
+let missing53;
+if(((data.type === undefined) && (missing53 = "type")) || ((data.spreadMs === undefined) && (missing53 = "spreadMs"))){
+return refuse(validate20, instancePath, lacking(missing53));
 }
 else {
-const _errs572 = errors;
-for(const key53 in data){
-if(!((key53 === "type") || (key53 === "spreadMs"))){
+const _errs585 = errors;
+for(const key54 in data){
+if(!((key54 === "type") || (key54 === "spreadMs"))){
 return refuse(validate20, instancePath, 0);
 break;
 }
 }
-if(_errs572 === errors){
+if(_errs585 === errors){
 if(data.type !== undefined){
-let data215 = data.type;
-const _errs573 = errors;
-if(!isString(data215)){
+let data221 = data.type;
+const _errs586 = errors;
+if(!isString(data221)){
 return refuse(validate20, instancePath+path0, 1);
 }
-if("goAway" !== data215){
+if("goAway" !== data221){
 return refuse(validate20, instancePath+path0, 2);
 }
-var valid121 = _errs573 === errors;
+var valid123 = _errs586 === errors;
 }
 else {
-var valid121 = true;
+var valid123 = true;
 }
-if(valid121){
+if(valid123){
 if(data.spreadMs !== undefined){
-let data216 = data.spreadMs;
-const _errs575 = errors;
-if(!(isInteger(data216))){
+let data222 = data.spreadMs;
+const _errs588 = errors;
+if(!(isInteger(data222))){
 return refuse(validate20, instancePath+path14, 3);
 }
-if(errors === _errs575){
-if(isNumber(data216)){
-if(data216 > 600000 || isNaN(data216)){
+if(errors === _errs588){
+if(isNumber(data222)){
+if(data222 > 600000 || isNaN(data222)){
 return refuse(validate20, instancePath+path14, 15);
 }
 else {
-if(data216 < 0 || isNaN(data216)){
+if(data222 < 0 || isNaN(data222)){
 return refuse(validate20, instancePath+path14, 7);
 }
 }
 }
 }
-var valid121 = _errs575 === errors;
+var valid123 = _errs588 === errors;
 }
 else {
-var valid121 = true;
+var valid123 = true;
 }
 }
 }
@@ -5718,9 +5846,9 @@ return errors === 0;
 }
 
 export const catalog = validate21;
-const schema32 = {"properties":{"resources":{"items":{"properties":{"kind":0,"key":0,"params":0,"remove":0,"parallel":0,"onlyIf":0,"guardWrites":0,"pack":0,"source":0}}}}};
-const pattern37 = new RegExp("^[0-9a-z-]{4,40}$", "u");
-const pattern38 = new RegExp("^([a-z][a-z0-9-]{0,62}\\.)?[a-z][a-zA-Z0-9]{0,40}$", "u");
+const schema32 = {"properties":{"resources":{"items":{"properties":{"kind":0,"key":0,"params":0,"remove":0,"parallel":0,"onlyIf":0,"guardWrites":0,"pack":0,"paths":0,"source":0}}}}};
+const pattern40 = new RegExp("^[0-9a-z-]{4,40}$", "u");
+const pattern41 = new RegExp("^([a-z][a-z0-9-]{0,62}\\.)?[a-z][a-zA-Z0-9]{0,40}$", "u");
 const schema33 = {};
 const wrapper0 = {validate: validate22};
 
@@ -5868,10 +5996,10 @@ if(data.schema !== undefined){
 let data0 = data.schema;
 const _errs2 = errors;
 if(!isString(data0)){
-return refuse(validate21, instancePath+path100, 1);
+return refuse(validate21, instancePath+path101, 1);
 }
 if("rolecall/catalog/1" !== data0){
-return refuse(validate21, instancePath+path100, 2);
+return refuse(validate21, instancePath+path101, 2);
 }
 var valid0 = _errs2 === errors;
 }
@@ -5904,7 +6032,7 @@ const _errs6 = errors;
 if(true){
 if(isArray(data2)){
 if(data2.length > 8){
-return refuse(validate21, instancePath+path101, 11);
+return refuse(validate21, instancePath+path102, 11);
 }
 else {
 var valid1 = true;
@@ -5915,11 +6043,11 @@ const _errs8 = errors;
 if(true){
 if(isString(data3)){
 if(!pattern11.test(data3)){
-return refuse(validate21, instancePath+path102 + i0, 22);
+return refuse(validate21, instancePath+path103 + i0, 22);
 }
 }
 else {
-return refuse(validate21, instancePath+path102 + i0, 1);
+return refuse(validate21, instancePath+path103 + i0, 1);
 }
 }
 var valid1 = _errs8 === errors;
@@ -5930,7 +6058,7 @@ break;
 }
 }
 else {
-return refuse(validate21, instancePath+path101, 14);
+return refuse(validate21, instancePath+path102, 14);
 }
 }
 var valid0 = _errs6 === errors;
@@ -5947,13 +6075,13 @@ let valid2 = false;
 const _errs12 = errors;
 if(true){
 if(isString(data4)){
-if(!pattern37.test(data4)){
-vErrors = noted(vErrors, instancePath+path103, 65);
+if(!pattern40.test(data4)){
+vErrors = noted(vErrors, instancePath+path104, 65);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path103, 1);
+vErrors = noted(vErrors, instancePath+path104, 1);
 errors++;
 }
 }
@@ -5961,13 +6089,13 @@ var _valid0 = _errs12 === errors;
 valid2 = valid2 || _valid0;
 const _errs14 = errors;
 if(data4 !== null){
-vErrors = noted(vErrors, instancePath+path103, 9);
+vErrors = noted(vErrors, instancePath+path104, 9);
 errors++;
 }
 var _valid0 = _errs14 === errors;
 valid2 = valid2 || _valid0;
 if(!valid2){
-vErrors = noted(vErrors, instancePath+path103, 10);
+vErrors = noted(vErrors, instancePath+path104, 10);
 errors++;
 validate21.errors = vErrors;
 return false;
@@ -5995,7 +6123,7 @@ const _errs16 = errors;
 if(true){
 if(isArray(data5)){
 if(data5.length > 20000){
-return refuse(validate21, instancePath+path104, 66);
+return refuse(validate21, instancePath+path105, 66);
 }
 else {
 var valid3 = true;
@@ -6007,13 +6135,13 @@ if(true){
 if(isTable(data6)){
 let missing1;
 if(((((data6.kind === undefined) && (missing1 = "kind")) || ((data6.key === undefined) && (missing1 = "key"))) || ((data6.params === undefined) && (missing1 = "params"))) || ((data6.source === undefined) && (missing1 = "source"))){
-return refuse(validate21, instancePath+path105 + i1, lacking(missing1));
+return refuse(validate21, instancePath+path106 + i1, lacking(missing1));
 }
 else {
 const _errs20 = errors;
 for(const key1 in data6){
 if(!(func1.call(schema32.properties.resources.items.properties, key1))){
-return refuse(validate21, instancePath+path105 + i1, 0);
+return refuse(validate21, instancePath+path106 + i1, 0);
 break;
 }
 }
@@ -6023,12 +6151,12 @@ let data7 = data6.kind;
 const _errs21 = errors;
 if(true){
 if(isString(data7)){
-if(!pattern38.test(data7)){
-return refuse(validate21, instancePath+path105 + i1+path106, 67);
+if(!pattern41.test(data7)){
+return refuse(validate21, instancePath+path106 + i1+path107, 67);
 }
 }
 else {
-return refuse(validate21, instancePath+path105 + i1+path106, 1);
+return refuse(validate21, instancePath+path106 + i1+path107, 1);
 }
 }
 var valid4 = _errs21 === errors;
@@ -6043,16 +6171,16 @@ const _errs23 = errors;
 if(true){
 if(isString(data8)){
 if(isLonger(data8, 4096)){
-return refuse(validate21, instancePath+path105 + i1+path107, 34);
+return refuse(validate21, instancePath+path106 + i1+path108, 34);
 }
 else {
 if(data8.length < 1){
-return refuse(validate21, instancePath+path105 + i1+path107, 21);
+return refuse(validate21, instancePath+path106 + i1+path108, 21);
 }
 }
 }
 else {
-return refuse(validate21, instancePath+path105 + i1+path107, 1);
+return refuse(validate21, instancePath+path106 + i1+path108, 1);
 }
 }
 var valid4 = _errs23 === errors;
@@ -6071,18 +6199,18 @@ const _errs27 = errors;
 if(true){
 if(isString(key2)){
 if(isLonger(key2, 4096)){
-vErrors = noted(vErrors, instancePath+path105 + i1+path108, 34);
+vErrors = noted(vErrors, instancePath+path106 + i1+path109, 34);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path105 + i1+path108, 1);
+vErrors = noted(vErrors, instancePath+path106 + i1+path109, 1);
 errors++;
 }
 }
 var valid5 = _errs27 === errors;
 if(!valid5){
-vErrors = noted(vErrors, instancePath+path105 + i1+path108, 64);
+vErrors = noted(vErrors, instancePath+path106 + i1+path109, 64);
 errors++;
 validate21.errors = vErrors;
 return false;
@@ -6092,7 +6220,7 @@ break;
 if(valid5){
 for(const key3 in data9){
 const _errs30 = errors;
-if(!(validate22(data9[key3], {instancePath:instancePath+path105 + i1+"/params/" + key3.replace(/[~/]/g, escaped)}))){
+if(!(validate22(data9[key3], {instancePath:instancePath+path106 + i1+"/params/" + key3.replace(/[~/]/g, escaped)}))){
 vErrors = vErrors === null ? validate22.errors : vErrors.concat(validate22.errors);
 errors = vErrors.length;
 }
@@ -6104,7 +6232,7 @@ break;
 }
 }
 else {
-return refuse(validate21, instancePath+path105 + i1+path108, 18);
+return refuse(validate21, instancePath+path106 + i1+path109, 18);
 }
 }
 var valid4 = _errs25 === errors;
@@ -6117,10 +6245,10 @@ if(data6.remove !== undefined){
 let data11 = data6.remove;
 const _errs31 = errors;
 if(!isString(data11)){
-return refuse(validate21, instancePath+path105 + i1+path109, 1);
+return refuse(validate21, instancePath+path106 + i1+path110, 1);
 }
 if(!(((data11 === "always") || (data11 === "keep")) || (data11 === "made"))){
-return refuse(validate21, instancePath+path105 + i1+path109, 49);
+return refuse(validate21, instancePath+path106 + i1+path110, 49);
 }
 var valid4 = _errs31 === errors;
 }
@@ -6132,10 +6260,10 @@ if(data6.parallel !== undefined){
 let data12 = data6.parallel;
 const _errs33 = errors;
 if(!isString(data12)){
-return refuse(validate21, instancePath+path105 + i1+path110, 1);
+return refuse(validate21, instancePath+path106 + i1+path111, 1);
 }
 if(!((data12 === "first") || (data12 === "next"))){
-return refuse(validate21, instancePath+path105 + i1+path110, 49);
+return refuse(validate21, instancePath+path106 + i1+path111, 49);
 }
 var valid4 = _errs33 === errors;
 }
@@ -6149,11 +6277,11 @@ const _errs35 = errors;
 if(true){
 if(isArray(data13)){
 if(data13.length > 64){
-return refuse(validate21, instancePath+path105 + i1+path111, 40);
+return refuse(validate21, instancePath+path106 + i1+path112, 40);
 }
 else {
 if(data13.length < 1){
-return refuse(validate21, instancePath+path105 + i1+path111, 41);
+return refuse(validate21, instancePath+path106 + i1+path112, 41);
 }
 else {
 var valid7 = true;
@@ -6164,16 +6292,16 @@ const _errs37 = errors;
 if(true){
 if(isString(data14)){
 if(isLonger(data14, 65536)){
-return refuse(validate21, instancePath+path105 + i1+path112 + i2, 27);
+return refuse(validate21, instancePath+path106 + i1+path113 + i2, 27);
 }
 else {
 if(data14.length < 1){
-return refuse(validate21, instancePath+path105 + i1+path112 + i2, 21);
+return refuse(validate21, instancePath+path106 + i1+path113 + i2, 21);
 }
 }
 }
 else {
-return refuse(validate21, instancePath+path105 + i1+path112 + i2, 1);
+return refuse(validate21, instancePath+path106 + i1+path113 + i2, 1);
 }
 }
 var valid7 = _errs37 === errors;
@@ -6185,7 +6313,7 @@ break;
 }
 }
 else {
-return refuse(validate21, instancePath+path105 + i1+path111, 14);
+return refuse(validate21, instancePath+path106 + i1+path112, 14);
 }
 }
 var valid4 = _errs35 === errors;
@@ -6198,10 +6326,10 @@ if(data6.guardWrites !== undefined){
 let data15 = data6.guardWrites;
 const _errs39 = errors;
 if(typeof data15 !== "boolean"){
-return refuse(validate21, instancePath+path105 + i1+path113, 28);
+return refuse(validate21, instancePath+path106 + i1+path114, 28);
 }
 if(true !== data15){
-return refuse(validate21, instancePath+path105 + i1+path113, 2);
+return refuse(validate21, instancePath+path106 + i1+path114, 2);
 }
 var valid4 = _errs39 === errors;
 }
@@ -6215,11 +6343,11 @@ const _errs41 = errors;
 if(true){
 if(isString(data16)){
 if(!pattern5.test(data16)){
-return refuse(validate21, instancePath+path105 + i1+path114, 8);
+return refuse(validate21, instancePath+path106 + i1+path115, 8);
 }
 }
 else {
-return refuse(validate21, instancePath+path105 + i1+path114, 1);
+return refuse(validate21, instancePath+path106 + i1+path115, 1);
 }
 }
 var valid4 = _errs41 === errors;
@@ -6228,35 +6356,57 @@ else {
 var valid4 = true;
 }
 if(valid4){
-if(data6.source !== undefined){
-let data17 = data6.source;
+if(data6.paths !== undefined){
+let data17 = data6.paths;
 const _errs43 = errors;
 if(true){
 if(isTable(data17)){
-let missing2;
-if((((data17.file === undefined) && (missing2 = "file")) || ((data17.line === undefined) && (missing2 = "line"))) || ((data17.column === undefined) && (missing2 = "column"))){
-return refuse(validate21, instancePath+path105 + i1+path115, lacking(missing2));
-}
-else {
 const _errs45 = errors;
 for(const key4 in data17){
-if(!(((key4 === "file") || (key4 === "line")) || (key4 === "column"))){
-return refuse(validate21, instancePath+path105 + i1+path115, 0);
+if(!((((((key4 === "files") || (key4 === "trees")) || (key4 === "edits")) || (key4 === "data")) || (key4 === "needs")) || (key4 === "clears"))){
+return refuse(validate21, instancePath+path106 + i1+path116, 0);
 break;
 }
 }
 if(_errs45 === errors){
-if(data17.file !== undefined){
-let data18 = data17.file;
+if(data17.files !== undefined){
+let data18 = data17.files;
 const _errs46 = errors;
 if(true){
-if(isString(data18)){
-if(isLonger(data18, 4096)){
-return refuse(validate21, instancePath+path105 + i1+path116, 34);
+if(isArray(data18)){
+if(data18.length > 100){
+return refuse(validate21, instancePath+path106 + i1+path117, 68);
+}
+else {
+var valid9 = true;
+const len3 = data18.length;
+for(let i3=0; i3<len3; i3++){
+let data19 = data18[i3];
+const _errs48 = errors;
+if(true){
+if(isString(data19)){
+if(isLonger(data19, 4096)){
+return refuse(validate21, instancePath+path106 + i1+path118 + i3, 34);
+}
+else {
+if(data19.length < 1){
+return refuse(validate21, instancePath+path106 + i1+path118 + i3, 21);
+}
 }
 }
 else {
-return refuse(validate21, instancePath+path105 + i1+path116, 1);
+return refuse(validate21, instancePath+path106 + i1+path118 + i3, 1);
+}
+}
+var valid9 = _errs48 === errors;
+if(!valid9){
+break;
+}
+}
+}
+}
+else {
+return refuse(validate21, instancePath+path106 + i1+path117, 14);
 }
 }
 var valid8 = _errs46 === errors;
@@ -6265,46 +6415,44 @@ else {
 var valid8 = true;
 }
 if(valid8){
-if(data17.line !== undefined){
-let data19 = data17.line;
-const _errs48 = errors;
-if(!(isInteger(data19))){
-return refuse(validate21, instancePath+path105 + i1+path117, 3);
-}
-if(errors === _errs48){
-if(isNumber(data19)){
-if(data19 > 9007199254740991 || isNaN(data19)){
-return refuse(validate21, instancePath+path105 + i1+path117, 4);
-}
-else {
-if(data19 < 1 || isNaN(data19)){
-return refuse(validate21, instancePath+path105 + i1+path117, 5);
-}
-}
-}
-}
-var valid8 = _errs48 === errors;
-}
-else {
-var valid8 = true;
-}
-if(valid8){
-if(data17.column !== undefined){
-let data20 = data17.column;
+if(data17.trees !== undefined){
+let data20 = data17.trees;
 const _errs50 = errors;
-if(!(isInteger(data20))){
-return refuse(validate21, instancePath+path105 + i1+path118, 3);
-}
-if(errors === _errs50){
-if(isNumber(data20)){
-if(data20 > 9007199254740991 || isNaN(data20)){
-return refuse(validate21, instancePath+path105 + i1+path118, 4);
+if(true){
+if(isArray(data20)){
+if(data20.length > 100){
+return refuse(validate21, instancePath+path106 + i1+path119, 68);
 }
 else {
-if(data20 < 1 || isNaN(data20)){
-return refuse(validate21, instancePath+path105 + i1+path118, 5);
+var valid10 = true;
+const len4 = data20.length;
+for(let i4=0; i4<len4; i4++){
+let data21 = data20[i4];
+const _errs52 = errors;
+if(true){
+if(isString(data21)){
+if(isLonger(data21, 4096)){
+return refuse(validate21, instancePath+path106 + i1+path120 + i4, 34);
+}
+else {
+if(data21.length < 1){
+return refuse(validate21, instancePath+path106 + i1+path120 + i4, 21);
 }
 }
+}
+else {
+return refuse(validate21, instancePath+path106 + i1+path120 + i4, 1);
+}
+}
+var valid10 = _errs52 === errors;
+if(!valid10){
+break;
+}
+}
+}
+}
+else {
+return refuse(validate21, instancePath+path106 + i1+path119, 14);
 }
 }
 var valid8 = _errs50 === errors;
@@ -6312,16 +6460,301 @@ var valid8 = _errs50 === errors;
 else {
 var valid8 = true;
 }
+if(valid8){
+if(data17.edits !== undefined){
+let data22 = data17.edits;
+const _errs54 = errors;
+if(true){
+if(isArray(data22)){
+if(data22.length > 100){
+return refuse(validate21, instancePath+path106 + i1+path121, 68);
+}
+else {
+var valid11 = true;
+const len5 = data22.length;
+for(let i5=0; i5<len5; i5++){
+let data23 = data22[i5];
+const _errs56 = errors;
+if(true){
+if(isString(data23)){
+if(isLonger(data23, 4096)){
+return refuse(validate21, instancePath+path106 + i1+path122 + i5, 34);
+}
+else {
+if(data23.length < 1){
+return refuse(validate21, instancePath+path106 + i1+path122 + i5, 21);
+}
+}
+}
+else {
+return refuse(validate21, instancePath+path106 + i1+path122 + i5, 1);
+}
+}
+var valid11 = _errs56 === errors;
+if(!valid11){
+break;
+}
+}
+}
+}
+else {
+return refuse(validate21, instancePath+path106 + i1+path121, 14);
+}
+}
+var valid8 = _errs54 === errors;
+}
+else {
+var valid8 = true;
+}
+if(valid8){
+if(data17.data !== undefined){
+let data24 = data17.data;
+const _errs58 = errors;
+if(true){
+if(isArray(data24)){
+if(data24.length > 100){
+return refuse(validate21, instancePath+path106 + i1+path123, 68);
+}
+else {
+var valid12 = true;
+const len6 = data24.length;
+for(let i6=0; i6<len6; i6++){
+let data25 = data24[i6];
+const _errs60 = errors;
+if(true){
+if(isString(data25)){
+if(isLonger(data25, 4096)){
+return refuse(validate21, instancePath+path106 + i1+path124 + i6, 34);
+}
+else {
+if(data25.length < 1){
+return refuse(validate21, instancePath+path106 + i1+path124 + i6, 21);
+}
+}
+}
+else {
+return refuse(validate21, instancePath+path106 + i1+path124 + i6, 1);
+}
+}
+var valid12 = _errs60 === errors;
+if(!valid12){
+break;
+}
+}
+}
+}
+else {
+return refuse(validate21, instancePath+path106 + i1+path123, 14);
+}
+}
+var valid8 = _errs58 === errors;
+}
+else {
+var valid8 = true;
+}
+if(valid8){
+if(data17.needs !== undefined){
+let data26 = data17.needs;
+const _errs62 = errors;
+if(true){
+if(isArray(data26)){
+if(data26.length > 100){
+return refuse(validate21, instancePath+path106 + i1+path125, 68);
+}
+else {
+var valid13 = true;
+const len7 = data26.length;
+for(let i7=0; i7<len7; i7++){
+let data27 = data26[i7];
+const _errs64 = errors;
+if(true){
+if(isString(data27)){
+if(isLonger(data27, 4096)){
+return refuse(validate21, instancePath+path106 + i1+path126 + i7, 34);
+}
+else {
+if(data27.length < 1){
+return refuse(validate21, instancePath+path106 + i1+path126 + i7, 21);
+}
+}
+}
+else {
+return refuse(validate21, instancePath+path106 + i1+path126 + i7, 1);
+}
+}
+var valid13 = _errs64 === errors;
+if(!valid13){
+break;
+}
+}
+}
+}
+else {
+return refuse(validate21, instancePath+path106 + i1+path125, 14);
+}
+}
+var valid8 = _errs62 === errors;
+}
+else {
+var valid8 = true;
+}
+if(valid8){
+if(data17.clears !== undefined){
+let data28 = data17.clears;
+const _errs66 = errors;
+if(true){
+if(isArray(data28)){
+if(data28.length > 100){
+return refuse(validate21, instancePath+path106 + i1+path127, 68);
+}
+else {
+var valid14 = true;
+const len8 = data28.length;
+for(let i8=0; i8<len8; i8++){
+let data29 = data28[i8];
+const _errs68 = errors;
+if(true){
+if(isString(data29)){
+if(isLonger(data29, 4096)){
+return refuse(validate21, instancePath+path106 + i1+path128 + i8, 34);
+}
+else {
+if(data29.length < 1){
+return refuse(validate21, instancePath+path106 + i1+path128 + i8, 21);
+}
+}
+}
+else {
+return refuse(validate21, instancePath+path106 + i1+path128 + i8, 1);
+}
+}
+var valid14 = _errs68 === errors;
+if(!valid14){
+break;
+}
+}
+}
+}
+else {
+return refuse(validate21, instancePath+path106 + i1+path127, 14);
+}
+}
+var valid8 = _errs66 === errors;
+}
+else {
+var valid8 = true;
+}
+}
+}
 }
 }
 }
 }
 }
 else {
-return refuse(validate21, instancePath+path105 + i1+path115, 18);
+return refuse(validate21, instancePath+path106 + i1+path116, 18);
 }
 }
 var valid4 = _errs43 === errors;
+}
+else {
+var valid4 = true;
+}
+if(valid4){
+if(data6.source !== undefined){
+let data30 = data6.source;
+const _errs70 = errors;
+if(true){
+if(isTable(data30)){
+let missing2;
+if((((data30.file === undefined) && (missing2 = "file")) || ((data30.line === undefined) && (missing2 = "line"))) || ((data30.column === undefined) && (missing2 = "column"))){
+return refuse(validate21, instancePath+path106 + i1+path129, lacking(missing2));
+}
+else {
+const _errs72 = errors;
+for(const key5 in data30){
+if(!(((key5 === "file") || (key5 === "line")) || (key5 === "column"))){
+return refuse(validate21, instancePath+path106 + i1+path129, 0);
+break;
+}
+}
+if(_errs72 === errors){
+if(data30.file !== undefined){
+let data31 = data30.file;
+const _errs73 = errors;
+if(true){
+if(isString(data31)){
+if(isLonger(data31, 4096)){
+return refuse(validate21, instancePath+path106 + i1+path130, 34);
+}
+}
+else {
+return refuse(validate21, instancePath+path106 + i1+path130, 1);
+}
+}
+var valid15 = _errs73 === errors;
+}
+else {
+var valid15 = true;
+}
+if(valid15){
+if(data30.line !== undefined){
+let data32 = data30.line;
+const _errs75 = errors;
+if(!(isInteger(data32))){
+return refuse(validate21, instancePath+path106 + i1+path131, 3);
+}
+if(errors === _errs75){
+if(isNumber(data32)){
+if(data32 > 9007199254740991 || isNaN(data32)){
+return refuse(validate21, instancePath+path106 + i1+path131, 4);
+}
+else {
+if(data32 < 1 || isNaN(data32)){
+return refuse(validate21, instancePath+path106 + i1+path131, 5);
+}
+}
+}
+}
+var valid15 = _errs75 === errors;
+}
+else {
+var valid15 = true;
+}
+if(valid15){
+if(data30.column !== undefined){
+let data33 = data30.column;
+const _errs77 = errors;
+if(!(isInteger(data33))){
+return refuse(validate21, instancePath+path106 + i1+path132, 3);
+}
+if(errors === _errs77){
+if(isNumber(data33)){
+if(data33 > 9007199254740991 || isNaN(data33)){
+return refuse(validate21, instancePath+path106 + i1+path132, 4);
+}
+else {
+if(data33 < 1 || isNaN(data33)){
+return refuse(validate21, instancePath+path106 + i1+path132, 5);
+}
+}
+}
+}
+var valid15 = _errs77 === errors;
+}
+else {
+var valid15 = true;
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate21, instancePath+path106 + i1+path129, 18);
+}
+}
+var valid4 = _errs70 === errors;
 }
 else {
 var valid4 = true;
@@ -6337,8 +6770,9 @@ var valid4 = true;
 }
 }
 }
+}
 else {
-return refuse(validate21, instancePath+path105 + i1, 18);
+return refuse(validate21, instancePath+path106 + i1, 18);
 }
 }
 var valid3 = _errs18 === errors;
@@ -6349,7 +6783,7 @@ break;
 }
 }
 else {
-return refuse(validate21, instancePath+path104, 14);
+return refuse(validate21, instancePath+path105, 14);
 }
 }
 var valid0 = _errs16 === errors;
@@ -6359,216 +6793,216 @@ var valid0 = true;
 }
 if(valid0){
 if(data.elsewhere !== undefined){
-let data21 = data.elsewhere;
-const _errs52 = errors;
+let data34 = data.elsewhere;
+const _errs79 = errors;
 if(true){
-if(isArray(data21)){
-if(data21.length > 20000){
-return refuse(validate21, instancePath+path119, 66);
+if(isArray(data34)){
+if(data34.length > 20000){
+return refuse(validate21, instancePath+path133, 66);
 }
 else {
-var valid9 = true;
-const len3 = data21.length;
-for(let i3=0; i3<len3; i3++){
-let data22 = data21[i3];
-const _errs54 = errors;
+var valid16 = true;
+const len9 = data34.length;
+for(let i9=0; i9<len9; i9++){
+let data35 = data34[i9];
+const _errs81 = errors;
 if(true){
-if(isTable(data22)){
+if(isTable(data35)){
 let missing3;
-if(((data22.id === undefined) && (missing3 = "id")) || ((data22.instance === undefined) && (missing3 = "instance"))){
-return refuse(validate21, instancePath+path120 + i3, lacking(missing3));
+if(((data35.id === undefined) && (missing3 = "id")) || ((data35.instance === undefined) && (missing3 = "instance"))){
+return refuse(validate21, instancePath+path134 + i9, lacking(missing3));
 }
 else {
-const _errs56 = errors;
-for(const key5 in data22){
-if(!((key5 === "id") || (key5 === "instance"))){
-return refuse(validate21, instancePath+path120 + i3, 0);
+const _errs83 = errors;
+for(const key6 in data35){
+if(!((key6 === "id") || (key6 === "instance"))){
+return refuse(validate21, instancePath+path134 + i9, 0);
 break;
 }
 }
-if(_errs56 === errors){
-if(data22.id !== undefined){
-let data23 = data22.id;
-const _errs57 = errors;
+if(_errs83 === errors){
+if(data35.id !== undefined){
+let data36 = data35.id;
+const _errs84 = errors;
 if(true){
-if(isString(data23)){
-if(isLonger(data23, 4200)){
-return refuse(validate21, instancePath+path120 + i3+path17, 68);
+if(isString(data36)){
+if(isLonger(data36, 4200)){
+return refuse(validate21, instancePath+path134 + i9+path17, 69);
 }
 else {
-if(data23.length < 6 && [...data23].length < 3){
-return refuse(validate21, instancePath+path120 + i3+path17, 69);
+if(data36.length < 6 && [...data36].length < 3){
+return refuse(validate21, instancePath+path134 + i9+path17, 70);
 }
 }
 }
 else {
-return refuse(validate21, instancePath+path120 + i3+path17, 1);
+return refuse(validate21, instancePath+path134 + i9+path17, 1);
 }
 }
-var valid10 = _errs57 === errors;
+var valid17 = _errs84 === errors;
 }
 else {
-var valid10 = true;
+var valid17 = true;
 }
-if(valid10){
-if(data22.instance !== undefined){
-let data24 = data22.instance;
-const _errs59 = errors;
+if(valid17){
+if(data35.instance !== undefined){
+let data37 = data35.instance;
+const _errs86 = errors;
 if(true){
-if(isString(data24)){
-if(!pattern11.test(data24)){
-return refuse(validate21, instancePath+path120 + i3+path18, 22);
+if(isString(data37)){
+if(!pattern11.test(data37)){
+return refuse(validate21, instancePath+path134 + i9+path18, 22);
 }
 }
 else {
-return refuse(validate21, instancePath+path120 + i3+path18, 1);
+return refuse(validate21, instancePath+path134 + i9+path18, 1);
 }
 }
-var valid10 = _errs59 === errors;
-}
-else {
-var valid10 = true;
-}
-}
-}
-}
+var valid17 = _errs86 === errors;
 }
 else {
-return refuse(validate21, instancePath+path120 + i3, 18);
+var valid17 = true;
 }
 }
-var valid9 = _errs54 === errors;
-if(!valid9){
+}
+}
+}
+else {
+return refuse(validate21, instancePath+path134 + i9, 18);
+}
+}
+var valid16 = _errs81 === errors;
+if(!valid16){
 break;
 }
 }
 }
 }
 else {
-return refuse(validate21, instancePath+path119, 14);
+return refuse(validate21, instancePath+path133, 14);
 }
 }
-var valid0 = _errs52 === errors;
+var valid0 = _errs79 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.prepares !== undefined){
-let data25 = data.prepares;
-const _errs61 = errors;
+let data38 = data.prepares;
+const _errs88 = errors;
 if(true){
-if(isString(data25)){
-if(!pattern5.test(data25)){
-return refuse(validate21, instancePath+path121, 8);
+if(isString(data38)){
+if(!pattern5.test(data38)){
+return refuse(validate21, instancePath+path135, 8);
 }
 }
 else {
-return refuse(validate21, instancePath+path121, 1);
+return refuse(validate21, instancePath+path135, 1);
 }
 }
-var valid0 = _errs61 === errors;
+var valid0 = _errs88 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.secrets !== undefined){
-let data26 = data.secrets;
-const _errs63 = errors;
+let data39 = data.secrets;
+const _errs90 = errors;
 if(true){
-if(isArray(data26)){
-if(data26.length > 1000){
-return refuse(validate21, instancePath+path122, 30);
+if(isArray(data39)){
+if(data39.length > 1000){
+return refuse(validate21, instancePath+path136, 30);
 }
 else {
-var valid11 = true;
-const len4 = data26.length;
-for(let i4=0; i4<len4; i4++){
-let data27 = data26[i4];
-const _errs65 = errors;
+var valid18 = true;
+const len10 = data39.length;
+for(let i10=0; i10<len10; i10++){
+let data40 = data39[i10];
+const _errs92 = errors;
 if(true){
-if(isTable(data27)){
+if(isTable(data40)){
 let missing4;
-if(((data27.name === undefined) && (missing4 = "name")) || ((data27.version === undefined) && (missing4 = "version"))){
-return refuse(validate21, instancePath+path123 + i4, lacking(missing4));
+if(((data40.name === undefined) && (missing4 = "name")) || ((data40.version === undefined) && (missing4 = "version"))){
+return refuse(validate21, instancePath+path137 + i10, lacking(missing4));
 }
 else {
-const _errs67 = errors;
-for(const key6 in data27){
-if(!((key6 === "name") || (key6 === "version"))){
-return refuse(validate21, instancePath+path123 + i4, 0);
+const _errs94 = errors;
+for(const key7 in data40){
+if(!((key7 === "name") || (key7 === "version"))){
+return refuse(validate21, instancePath+path137 + i10, 0);
 break;
 }
 }
-if(_errs67 === errors){
-if(data27.name !== undefined){
-let data28 = data27.name;
-const _errs68 = errors;
+if(_errs94 === errors){
+if(data40.name !== undefined){
+let data41 = data40.name;
+const _errs95 = errors;
 if(true){
-if(isString(data28)){
-if(!pattern13.test(data28)){
-return refuse(validate21, instancePath+path123 + i4+path22, 24);
+if(isString(data41)){
+if(!pattern13.test(data41)){
+return refuse(validate21, instancePath+path137 + i10+path22, 24);
 }
 else {
-if(isLonger(data28, 200)){
-return refuse(validate21, instancePath+path123 + i4+path22, 25);
-}
-}
-}
-else {
-return refuse(validate21, instancePath+path123 + i4+path22, 1);
-}
-}
-var valid12 = _errs68 === errors;
-}
-else {
-var valid12 = true;
-}
-if(valid12){
-if(data27.version !== undefined){
-let data29 = data27.version;
-const _errs70 = errors;
-if(!(isInteger(data29))){
-return refuse(validate21, instancePath+path123 + i4+path23, 3);
-}
-if(errors === _errs70){
-if(isNumber(data29)){
-if(data29 > 9007199254740991 || isNaN(data29)){
-return refuse(validate21, instancePath+path123 + i4+path23, 4);
-}
-else {
-if(data29 < 1 || isNaN(data29)){
-return refuse(validate21, instancePath+path123 + i4+path23, 5);
-}
-}
-}
-}
-var valid12 = _errs70 === errors;
-}
-else {
-var valid12 = true;
-}
-}
+if(isLonger(data41, 200)){
+return refuse(validate21, instancePath+path137 + i10+path22, 25);
 }
 }
 }
 else {
-return refuse(validate21, instancePath+path123 + i4, 18);
+return refuse(validate21, instancePath+path137 + i10+path22, 1);
 }
 }
-var valid11 = _errs65 === errors;
-if(!valid11){
+var valid19 = _errs95 === errors;
+}
+else {
+var valid19 = true;
+}
+if(valid19){
+if(data40.version !== undefined){
+let data42 = data40.version;
+const _errs97 = errors;
+if(!(isInteger(data42))){
+return refuse(validate21, instancePath+path137 + i10+path23, 3);
+}
+if(errors === _errs97){
+if(isNumber(data42)){
+if(data42 > 9007199254740991 || isNaN(data42)){
+return refuse(validate21, instancePath+path137 + i10+path23, 4);
+}
+else {
+if(data42 < 1 || isNaN(data42)){
+return refuse(validate21, instancePath+path137 + i10+path23, 5);
+}
+}
+}
+}
+var valid19 = _errs97 === errors;
+}
+else {
+var valid19 = true;
+}
+}
+}
+}
+}
+else {
+return refuse(validate21, instancePath+path137 + i10, 18);
+}
+}
+var valid18 = _errs92 === errors;
+if(!valid18){
 break;
 }
 }
 }
 }
 else {
-return refuse(validate21, instancePath+path122, 14);
+return refuse(validate21, instancePath+path136, 14);
 }
 }
-var valid0 = _errs63 === errors;
+var valid0 = _errs90 === errors;
 }
 else {
 var valid0 = true;
@@ -6593,7 +7027,7 @@ return errors === 0;
 
 export const params_absent = validate24;
 const schema34 = {};
-const pattern43 = new RegExp("^\\/([^/\\0]+(\\/[^/\\0]+)*)?$", "u");
+const pattern46 = new RegExp("^\\/([^/\\0]+(\\/[^/\\0]+)*)?$", "u");
 
 function validate24(data, {instancePath=""}={}){
 let vErrors = null;
@@ -6619,17 +7053,17 @@ if(data.path !== undefined){
 let data0 = data.path;
 if(true){
 if(isString(data0)){
-if(!pattern43.test(data0)){
-return refuse(validate24, instancePath+path64, 70);
+if(!pattern46.test(data0)){
+return refuse(validate24, instancePath+path65, 71);
 }
 else {
 if(isLonger(data0, 4096)){
-return refuse(validate24, instancePath+path64, 34);
+return refuse(validate24, instancePath+path65, 34);
 }
 }
 }
 else {
-return refuse(validate24, instancePath+path64, 1);
+return refuse(validate24, instancePath+path65, 1);
 }
 }
 }
@@ -6653,7 +7087,7 @@ return errors === 0;
 
 export const params_alternatives = validate25;
 const schema35 = {};
-const pattern44 = new RegExp("^[A-Za-z0-9][A-Za-z0-9._+-]*$", "u");
+const pattern47 = new RegExp("^[A-Za-z0-9][A-Za-z0-9._+-]*$", "u");
 
 function validate25(data, {instancePath=""}={}){
 let vErrors = null;
@@ -6676,12 +7110,12 @@ if(data.name !== undefined){
 let data0 = data.name;
 if(true){
 if(isString(data0)){
-if(!pattern44.test(data0)){
-return refuse(validate25, instancePath+path22, 71);
+if(!pattern47.test(data0)){
+return refuse(validate25, instancePath+path22, 72);
 }
 else {
 if(isLonger(data0, 100)){
-return refuse(validate25, instancePath+path22, 72);
+return refuse(validate25, instancePath+path22, 73);
 }
 }
 }
@@ -6697,17 +7131,17 @@ if(data.path !== undefined){
 let data1 = data.path;
 if(true){
 if(isString(data1)){
-if(!pattern43.test(data1)){
-return refuse(validate25, instancePath+path64, 70);
+if(!pattern46.test(data1)){
+return refuse(validate25, instancePath+path65, 71);
 }
 else {
 if(isLonger(data1, 4096)){
-return refuse(validate25, instancePath+path64, 34);
+return refuse(validate25, instancePath+path65, 34);
 }
 }
 }
 else {
-return refuse(validate25, instancePath+path64, 1);
+return refuse(validate25, instancePath+path65, 1);
 }
 }
 }
@@ -6727,10 +7161,10 @@ return errors === 0;
 
 export const params_aptRepository = validate26;
 const schema36 = {"properties":{"name":0,"uris":0,"suites":0,"components":0,"types":0,"architectures":0,"key":0,"keyFile":0,"trusted":0}};
-const pattern46 = new RegExp("^[a-z0-9][a-z0-9_-]{0,63}$", "u");
-const pattern47 = new RegExp("^(https?:\\/\\/[^\\s/@]+(\\/\\S*)?|file:\\/\\S*)$", "u");
-const pattern48 = new RegExp("^[A-Za-z0-9._/+~:-]+$", "u");
-const pattern51 = new RegExp("^\\s*-----BEGIN PGP PUBLIC KEY BLOCK-----\\r?\\n[\\s\\S]+-----END PGP PUBLIC KEY BLOCK-----\\s*$", "u");
+const pattern49 = new RegExp("^[a-z0-9][a-z0-9_-]{0,63}$", "u");
+const pattern50 = new RegExp("^(https?:\\/\\/[^\\s/@]+(\\/\\S*)?|file:\\/\\S*)$", "u");
+const pattern51 = new RegExp("^[A-Za-z0-9._/+~:-]+$", "u");
+const pattern54 = new RegExp("^\\s*-----BEGIN PGP PUBLIC KEY BLOCK-----\\r?\\n[\\s\\S]+-----END PGP PUBLIC KEY BLOCK-----\\s*$", "u");
 
 function validate26(data, {instancePath=""}={}){
 let vErrors = null;
@@ -6762,8 +7196,8 @@ if(data.name !== undefined){
 let data0 = data.name;
 if(true){
 if(isString(data0)){
-if(!pattern46.test(data0)){
-return refuse(validate26, instancePath+path22, 73);
+if(!pattern49.test(data0)){
+return refuse(validate26, instancePath+path22, 74);
 }
 }
 else {
@@ -6779,11 +7213,11 @@ let data1 = data.uris;
 if(true){
 if(isArray(data1)){
 if(data1.length > 20){
-return refuse(validate26, instancePath+path124, 74);
+return refuse(validate26, instancePath+path138, 75);
 }
 else {
 if(data1.length < 1){
-return refuse(validate26, instancePath+path124, 41);
+return refuse(validate26, instancePath+path138, 41);
 }
 else {
 const len0 = data1.length;
@@ -6791,17 +7225,17 @@ for(let i0=0; i0<len0; i0++){
 let data2 = data1[i0];
 if(true){
 if(isString(data2)){
-if(!pattern47.test(data2)){
-return refuse(validate26, instancePath+path125 + i0, 75);
+if(!pattern50.test(data2)){
+return refuse(validate26, instancePath+path139 + i0, 76);
 }
 else {
 if(isLonger(data2, 1024)){
-return refuse(validate26, instancePath+path125 + i0, 39);
+return refuse(validate26, instancePath+path139 + i0, 39);
 }
 }
 }
 else {
-return refuse(validate26, instancePath+path125 + i0, 1);
+return refuse(validate26, instancePath+path139 + i0, 1);
 }
 }
 if(!true){
@@ -6812,7 +7246,7 @@ break;
 }
 }
 else {
-return refuse(validate26, instancePath+path124, 14);
+return refuse(validate26, instancePath+path138, 14);
 }
 }
 }
@@ -6824,11 +7258,11 @@ let data3 = data.suites;
 if(true){
 if(isArray(data3)){
 if(data3.length > 20){
-return refuse(validate26, instancePath+path126, 74);
+return refuse(validate26, instancePath+path140, 75);
 }
 else {
 if(data3.length < 1){
-return refuse(validate26, instancePath+path126, 41);
+return refuse(validate26, instancePath+path140, 41);
 }
 else {
 const len1 = data3.length;
@@ -6836,17 +7270,17 @@ for(let i1=0; i1<len1; i1++){
 let data4 = data3[i1];
 if(true){
 if(isString(data4)){
-if(!pattern48.test(data4)){
-return refuse(validate26, instancePath+path127 + i1, 76);
+if(!pattern51.test(data4)){
+return refuse(validate26, instancePath+path141 + i1, 77);
 }
 else {
 if(isLonger(data4, 200)){
-return refuse(validate26, instancePath+path127 + i1, 25);
+return refuse(validate26, instancePath+path141 + i1, 25);
 }
 }
 }
 else {
-return refuse(validate26, instancePath+path127 + i1, 1);
+return refuse(validate26, instancePath+path141 + i1, 1);
 }
 }
 if(!true){
@@ -6857,7 +7291,7 @@ break;
 }
 }
 else {
-return refuse(validate26, instancePath+path126, 14);
+return refuse(validate26, instancePath+path140, 14);
 }
 }
 }
@@ -6868,7 +7302,7 @@ let data5 = data.components;
 if(true){
 if(isArray(data5)){
 if(data5.length > 50){
-return refuse(validate26, instancePath+path128, 77);
+return refuse(validate26, instancePath+path142, 78);
 }
 else {
 const len2 = data5.length;
@@ -6876,17 +7310,17 @@ for(let i2=0; i2<len2; i2++){
 let data6 = data5[i2];
 if(true){
 if(isString(data6)){
-if(!pattern48.test(data6)){
-return refuse(validate26, instancePath+path129 + i2, 76);
+if(!pattern51.test(data6)){
+return refuse(validate26, instancePath+path143 + i2, 77);
 }
 else {
 if(isLonger(data6, 200)){
-return refuse(validate26, instancePath+path129 + i2, 25);
+return refuse(validate26, instancePath+path143 + i2, 25);
 }
 }
 }
 else {
-return refuse(validate26, instancePath+path129 + i2, 1);
+return refuse(validate26, instancePath+path143 + i2, 1);
 }
 }
 if(!true){
@@ -6896,7 +7330,7 @@ break;
 }
 }
 else {
-return refuse(validate26, instancePath+path128, 14);
+return refuse(validate26, instancePath+path142, 14);
 }
 }
 if(true){
@@ -6904,17 +7338,17 @@ let data7 = data.types;
 if(true){
 if(isArray(data7)){
 if(data7.length < 1){
-return refuse(validate26, instancePath+path130, 41);
+return refuse(validate26, instancePath+path144, 41);
 }
 else {
 const len3 = data7.length;
 for(let i3=0; i3<len3; i3++){
 let data8 = data7[i3];
 if(!isString(data8)){
-return refuse(validate26, instancePath+path131 + i3, 1);
+return refuse(validate26, instancePath+path145 + i3, 1);
 }
 if(!((data8 === "deb") || (data8 === "deb-src"))){
-return refuse(validate26, instancePath+path131 + i3, 49);
+return refuse(validate26, instancePath+path145 + i3, 49);
 }
 if(!true){
 break;
@@ -6923,7 +7357,7 @@ break;
 }
 }
 else {
-return refuse(validate26, instancePath+path130, 14);
+return refuse(validate26, instancePath+path144, 14);
 }
 }
 if(true){
@@ -6931,7 +7365,7 @@ let data9 = data.architectures;
 if(true){
 if(isArray(data9)){
 if(data9.length > 20){
-return refuse(validate26, instancePath+path132, 74);
+return refuse(validate26, instancePath+path146, 75);
 }
 else {
 const len4 = data9.length;
@@ -6939,17 +7373,17 @@ for(let i4=0; i4<len4; i4++){
 let data10 = data9[i4];
 if(true){
 if(isString(data10)){
-if(!pattern48.test(data10)){
-return refuse(validate26, instancePath+path133 + i4, 76);
+if(!pattern51.test(data10)){
+return refuse(validate26, instancePath+path147 + i4, 77);
 }
 else {
 if(isLonger(data10, 200)){
-return refuse(validate26, instancePath+path133 + i4, 25);
+return refuse(validate26, instancePath+path147 + i4, 25);
 }
 }
 }
 else {
-return refuse(validate26, instancePath+path133 + i4, 1);
+return refuse(validate26, instancePath+path147 + i4, 1);
 }
 }
 if(!true){
@@ -6959,7 +7393,7 @@ break;
 }
 }
 else {
-return refuse(validate26, instancePath+path132, 14);
+return refuse(validate26, instancePath+path146, 14);
 }
 }
 if(true){
@@ -6967,17 +7401,17 @@ if(data.key !== undefined){
 let data11 = data.key;
 if(true){
 if(isString(data11)){
-if(!pattern51.test(data11)){
-return refuse(validate26, instancePath+path107, 78);
+if(!pattern54.test(data11)){
+return refuse(validate26, instancePath+path108, 79);
 }
 else {
 if(isLonger(data11, 200000)){
-return refuse(validate26, instancePath+path107, 79);
+return refuse(validate26, instancePath+path108, 80);
 }
 }
 }
 else {
-return refuse(validate26, instancePath+path107, 1);
+return refuse(validate26, instancePath+path108, 1);
 }
 }
 }
@@ -6988,17 +7422,17 @@ if(data.keyFile !== undefined){
 let data12 = data.keyFile;
 if(true){
 if(isString(data12)){
-if(!pattern43.test(data12)){
-return refuse(validate26, instancePath+path134, 70);
+if(!pattern46.test(data12)){
+return refuse(validate26, instancePath+path148, 71);
 }
 else {
 if(isLonger(data12, 4096)){
-return refuse(validate26, instancePath+path134, 34);
+return refuse(validate26, instancePath+path148, 34);
 }
 }
 }
 else {
-return refuse(validate26, instancePath+path134, 1);
+return refuse(validate26, instancePath+path148, 1);
 }
 }
 }
@@ -7008,10 +7442,10 @@ if(true){
 if(data.trusted !== undefined){
 let data13 = data.trusted;
 if(typeof data13 !== "boolean"){
-return refuse(validate26, instancePath+path135, 28);
+return refuse(validate26, instancePath+path149, 28);
 }
 if(true !== data13){
-return refuse(validate26, instancePath+path135, 2);
+return refuse(validate26, instancePath+path149, 2);
 }
 }
 else {
@@ -7037,10 +7471,10 @@ return errors === 0;
 
 export const params_artifact = validate27;
 const schema37 = {"properties":{"path":0,"version":0,"sha256":0,"url":0,"headers":0,"format":0,"as":0,"mode":0,"strip":0,"link":0,"keep":0,"previous":0,"owner":0,"group":0,"setuid":0,"maxBytes":0,"maxEntries":0,"timeoutMs":0}};
-const pattern54 = new RegExp("^[A-Za-z0-9_][A-Za-z0-9._+~-]*$", "u");
-const pattern56 = new RegExp("^https?:\\/\\/[^\\s/@]+\\/\\S*$", "u");
-const pattern57 = new RegExp("^[A-Za-z0-9-]{1,100}$", "u");
-const pattern60 = new RegExp("^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$", "u");
+const pattern57 = new RegExp("^[A-Za-z0-9_][A-Za-z0-9._+~-]*$", "u");
+const pattern59 = new RegExp("^https?:\\/\\/[^\\s/@]+\\/\\S*$", "u");
+const pattern60 = new RegExp("^[A-Za-z0-9-]{1,100}$", "u");
+const pattern63 = new RegExp("^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$", "u");
 
 function validate27(data, {instancePath=""}={}){
 let vErrors = null;
@@ -7101,17 +7535,17 @@ let data0 = data.path;
 const _errs2 = errors;
 if(true){
 if(isString(data0)){
-if(!pattern43.test(data0)){
-return refuse(validate27, instancePath+path64, 70);
+if(!pattern46.test(data0)){
+return refuse(validate27, instancePath+path65, 71);
 }
 else {
 if(isLonger(data0, 4096)){
-return refuse(validate27, instancePath+path64, 34);
+return refuse(validate27, instancePath+path65, 34);
 }
 }
 }
 else {
-return refuse(validate27, instancePath+path64, 1);
+return refuse(validate27, instancePath+path65, 1);
 }
 }
 var valid0 = _errs2 === errors;
@@ -7125,8 +7559,8 @@ let data1 = data.version;
 const _errs4 = errors;
 if(true){
 if(isString(data1)){
-if(!pattern54.test(data1)){
-return refuse(validate27, instancePath+path23, 80);
+if(!pattern57.test(data1)){
+return refuse(validate27, instancePath+path23, 81);
 }
 else {
 if(isLonger(data1, 200)){
@@ -7150,11 +7584,11 @@ const _errs6 = errors;
 if(true){
 if(isString(data2)){
 if(!pattern5.test(data2)){
-return refuse(validate27, instancePath+path136, 8);
+return refuse(validate27, instancePath+path150, 8);
 }
 }
 else {
-return refuse(validate27, instancePath+path136, 1);
+return refuse(validate27, instancePath+path150, 1);
 }
 }
 var valid0 = _errs6 === errors;
@@ -7168,17 +7602,17 @@ let data3 = data.url;
 const _errs8 = errors;
 if(true){
 if(isString(data3)){
-if(!pattern56.test(data3)){
-return refuse(validate27, instancePath+path61, 81);
+if(!pattern59.test(data3)){
+return refuse(validate27, instancePath+path62, 82);
 }
 else {
 if(isLonger(data3, 4096)){
-return refuse(validate27, instancePath+path61, 34);
+return refuse(validate27, instancePath+path62, 34);
 }
 }
 }
 else {
-return refuse(validate27, instancePath+path61, 1);
+return refuse(validate27, instancePath+path62, 1);
 }
 }
 var valid0 = _errs8 === errors;
@@ -7195,19 +7629,19 @@ for(const key1 in data4){
 const _errs12 = errors;
 if(true){
 if(isString(key1)){
-if(!pattern57.test(key1)){
-vErrors = noted(vErrors, instancePath+path62, 82);
+if(!pattern60.test(key1)){
+vErrors = noted(vErrors, instancePath+path63, 83);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path62, 1);
+vErrors = noted(vErrors, instancePath+path63, 1);
 errors++;
 }
 }
 var valid1 = _errs12 === errors;
 if(!valid1){
-vErrors = noted(vErrors, instancePath+path62, 64);
+vErrors = noted(vErrors, instancePath+path63, 64);
 errors++;
 validate27.errors = vErrors;
 return false;
@@ -7221,11 +7655,11 @@ const _errs15 = errors;
 if(true){
 if(isString(data5)){
 if(isLonger(data5, 8192)){
-return refuse(validate27, instancePath+path137 + key2.replace(/[~/]/g, escaped), 61);
+return refuse(validate27, instancePath+path151 + key2.replace(/[~/]/g, escaped), 61);
 }
 }
 else {
-return refuse(validate27, instancePath+path137 + key2.replace(/[~/]/g, escaped), 1);
+return refuse(validate27, instancePath+path151 + key2.replace(/[~/]/g, escaped), 1);
 }
 }
 var valid2 = _errs15 === errors;
@@ -7236,7 +7670,7 @@ break;
 }
 }
 else {
-return refuse(validate27, instancePath+path62, 18);
+return refuse(validate27, instancePath+path63, 18);
 }
 }
 var valid0 = _errs10 === errors;
@@ -7245,10 +7679,10 @@ if(data.format !== undefined){
 let data6 = data.format;
 const _errs17 = errors;
 if(!isString(data6)){
-return refuse(validate27, instancePath+path138, 1);
+return refuse(validate27, instancePath+path152, 1);
 }
 if(!(((((((data6 === "tar") || (data6 === "tar.gz")) || (data6 === "tar.xz")) || (data6 === "tar.zst")) || (data6 === "zip")) || (data6 === "deb")) || (data6 === "file"))){
-return refuse(validate27, instancePath+path138, 49);
+return refuse(validate27, instancePath+path152, 49);
 }
 var valid0 = _errs17 === errors;
 }
@@ -7261,17 +7695,17 @@ let data7 = data.as;
 const _errs19 = errors;
 if(true){
 if(isString(data7)){
-if(!pattern54.test(data7)){
-return refuse(validate27, instancePath+path65, 80);
+if(!pattern57.test(data7)){
+return refuse(validate27, instancePath+path66, 81);
 }
 else {
 if(isLonger(data7, 200)){
-return refuse(validate27, instancePath+path65, 25);
+return refuse(validate27, instancePath+path66, 25);
 }
 }
 }
 else {
-return refuse(validate27, instancePath+path65, 1);
+return refuse(validate27, instancePath+path66, 1);
 }
 }
 var valid0 = _errs19 === errors;
@@ -7283,16 +7717,16 @@ if(valid0){
 let data8 = data.mode;
 const _errs21 = errors;
 if(!(isInteger(data8))){
-return refuse(validate27, instancePath+path139, 3);
+return refuse(validate27, instancePath+path153, 3);
 }
 if(errors === _errs21){
 if(isNumber(data8)){
 if(data8 > 4095 || isNaN(data8)){
-return refuse(validate27, instancePath+path139, 83);
+return refuse(validate27, instancePath+path153, 84);
 }
 else {
 if(data8 < 0 || isNaN(data8)){
-return refuse(validate27, instancePath+path139, 7);
+return refuse(validate27, instancePath+path153, 7);
 }
 }
 }
@@ -7302,16 +7736,16 @@ if(valid0){
 let data9 = data.strip;
 const _errs23 = errors;
 if(!(isInteger(data9))){
-return refuse(validate27, instancePath+path140, 3);
+return refuse(validate27, instancePath+path154, 3);
 }
 if(errors === _errs23){
 if(isNumber(data9)){
 if(data9 > 10 || isNaN(data9)){
-return refuse(validate27, instancePath+path140, 84);
+return refuse(validate27, instancePath+path154, 85);
 }
 else {
 if(data9 < 0 || isNaN(data9)){
-return refuse(validate27, instancePath+path140, 7);
+return refuse(validate27, instancePath+path154, 7);
 }
 }
 }
@@ -7327,16 +7761,16 @@ if(valid0){
 let data11 = data.keep;
 const _errs27 = errors;
 if(!(isInteger(data11))){
-return refuse(validate27, instancePath+path141, 3);
+return refuse(validate27, instancePath+path155, 3);
 }
 if(errors === _errs27){
 if(isNumber(data11)){
 if(data11 > 100 || isNaN(data11)){
-return refuse(validate27, instancePath+path141, 85);
+return refuse(validate27, instancePath+path155, 86);
 }
 else {
 if(data11 < 1 || isNaN(data11)){
-return refuse(validate27, instancePath+path141, 5);
+return refuse(validate27, instancePath+path155, 5);
 }
 }
 }
@@ -7348,7 +7782,7 @@ const _errs29 = errors;
 if(true){
 if(isArray(data12)){
 if(data12.length > 100){
-return refuse(validate27, instancePath+path142, 86);
+return refuse(validate27, instancePath+path156, 68);
 }
 else {
 var valid3 = true;
@@ -7359,11 +7793,11 @@ const _errs31 = errors;
 if(true){
 if(isString(data13)){
 if(!pattern5.test(data13)){
-return refuse(validate27, instancePath+path143 + i0, 8);
+return refuse(validate27, instancePath+path157 + i0, 8);
 }
 }
 else {
-return refuse(validate27, instancePath+path143 + i0, 1);
+return refuse(validate27, instancePath+path157 + i0, 1);
 }
 }
 var valid3 = _errs31 === errors;
@@ -7374,7 +7808,7 @@ break;
 }
 }
 else {
-return refuse(validate27, instancePath+path142, 14);
+return refuse(validate27, instancePath+path156, 14);
 }
 }
 var valid0 = _errs29 === errors;
@@ -7383,12 +7817,12 @@ let data14 = data.owner;
 const _errs33 = errors;
 if(true){
 if(isString(data14)){
-if(!pattern60.test(data14)){
-return refuse(validate27, instancePath+path144, 87);
+if(!pattern63.test(data14)){
+return refuse(validate27, instancePath+path158, 87);
 }
 }
 else {
-return refuse(validate27, instancePath+path144, 1);
+return refuse(validate27, instancePath+path158, 1);
 }
 }
 var valid0 = _errs33 === errors;
@@ -7397,12 +7831,12 @@ let data15 = data.group;
 const _errs35 = errors;
 if(true){
 if(isString(data15)){
-if(!pattern60.test(data15)){
-return refuse(validate27, instancePath+path71, 87);
+if(!pattern63.test(data15)){
+return refuse(validate27, instancePath+path72, 87);
 }
 }
 else {
-return refuse(validate27, instancePath+path71, 1);
+return refuse(validate27, instancePath+path72, 1);
 }
 }
 var valid0 = _errs35 === errors;
@@ -7416,16 +7850,16 @@ if(valid0){
 let data17 = data.maxBytes;
 const _errs39 = errors;
 if(!(isInteger(data17))){
-return refuse(validate27, instancePath+path145, 3);
+return refuse(validate27, instancePath+path159, 3);
 }
 if(errors === _errs39){
 if(isNumber(data17)){
 if(data17 > 1099511627776 || isNaN(data17)){
-return refuse(validate27, instancePath+path145, 88);
+return refuse(validate27, instancePath+path159, 88);
 }
 else {
 if(data17 < 1 || isNaN(data17)){
-return refuse(validate27, instancePath+path145, 5);
+return refuse(validate27, instancePath+path159, 5);
 }
 }
 }
@@ -7435,16 +7869,16 @@ if(valid0){
 let data18 = data.maxEntries;
 const _errs41 = errors;
 if(!(isInteger(data18))){
-return refuse(validate27, instancePath+path146, 3);
+return refuse(validate27, instancePath+path160, 3);
 }
 if(errors === _errs41){
 if(isNumber(data18)){
 if(data18 > 1000000 || isNaN(data18)){
-return refuse(validate27, instancePath+path146, 89);
+return refuse(validate27, instancePath+path160, 89);
 }
 else {
 if(data18 < 1 || isNaN(data18)){
-return refuse(validate27, instancePath+path146, 5);
+return refuse(validate27, instancePath+path160, 5);
 }
 }
 }
@@ -7454,16 +7888,16 @@ if(valid0){
 let data19 = data.timeoutMs;
 const _errs43 = errors;
 if(!(isInteger(data19))){
-return refuse(validate27, instancePath+path60, 3);
+return refuse(validate27, instancePath+path61, 3);
 }
 if(errors === _errs43){
 if(isNumber(data19)){
 if(data19 > 86400000 || isNaN(data19)){
-return refuse(validate27, instancePath+path60, 57);
+return refuse(validate27, instancePath+path61, 57);
 }
 else {
 if(data19 < 1000 || isNaN(data19)){
-return refuse(validate27, instancePath+path60, 16);
+return refuse(validate27, instancePath+path61, 16);
 }
 }
 }
@@ -7499,7 +7933,7 @@ return errors === 0;
 
 export const params_assert = validate28;
 const schema38 = {"properties":{"name":0,"command":0,"path":0,"fact":0,"equals":0,"atLeast":0,"atMost":0,"contains":0,"warning":0,"hint":0}};
-const pattern63 = new RegExp("^[a-zA-Z]\\w*(\\.\\w+)*$", "u");
+const pattern66 = new RegExp("^[a-zA-Z]\\w*(\\.\\w+)*$", "u");
 
 function validate28(data, {instancePath=""}={}){
 let vErrors = null;
@@ -7549,11 +7983,11 @@ const _errs4 = errors;
 if(true){
 if(isArray(data1)){
 if(data1.length > 256){
-return refuse(validate28, instancePath+path82, 51);
+return refuse(validate28, instancePath+path83, 51);
 }
 else {
 if(data1.length < 1){
-return refuse(validate28, instancePath+path82, 41);
+return refuse(validate28, instancePath+path83, 41);
 }
 else {
 var valid1 = true;
@@ -7564,11 +7998,11 @@ const _errs6 = errors;
 if(true){
 if(isString(data2)){
 if(isLonger(data2, 65536)){
-return refuse(validate28, instancePath+path147 + i0, 27);
+return refuse(validate28, instancePath+path161 + i0, 27);
 }
 }
 else {
-return refuse(validate28, instancePath+path147 + i0, 1);
+return refuse(validate28, instancePath+path161 + i0, 1);
 }
 }
 var valid1 = _errs6 === errors;
@@ -7580,7 +8014,7 @@ break;
 }
 }
 else {
-return refuse(validate28, instancePath+path82, 14);
+return refuse(validate28, instancePath+path83, 14);
 }
 }
 var valid0 = _errs4 === errors;
@@ -7594,17 +8028,17 @@ let data3 = data.path;
 const _errs8 = errors;
 if(true){
 if(isString(data3)){
-if(!pattern43.test(data3)){
-return refuse(validate28, instancePath+path64, 70);
+if(!pattern46.test(data3)){
+return refuse(validate28, instancePath+path65, 71);
 }
 else {
 if(isLonger(data3, 4096)){
-return refuse(validate28, instancePath+path64, 34);
+return refuse(validate28, instancePath+path65, 34);
 }
 }
 }
 else {
-return refuse(validate28, instancePath+path64, 1);
+return refuse(validate28, instancePath+path65, 1);
 }
 }
 var valid0 = _errs8 === errors;
@@ -7618,17 +8052,17 @@ let data4 = data.fact;
 const _errs10 = errors;
 if(true){
 if(isString(data4)){
-if(!pattern63.test(data4)){
-return refuse(validate28, instancePath+path148, 90);
+if(!pattern66.test(data4)){
+return refuse(validate28, instancePath+path162, 90);
 }
 else {
 if(isLonger(data4, 256)){
-return refuse(validate28, instancePath+path148, 50);
+return refuse(validate28, instancePath+path162, 50);
 }
 }
 }
 else {
-return refuse(validate28, instancePath+path148, 1);
+return refuse(validate28, instancePath+path162, 1);
 }
 }
 var valid0 = _errs10 === errors;
@@ -7646,12 +8080,12 @@ const _errs14 = errors;
 if(true){
 if(isString(data5)){
 if(isLonger(data5, 4096)){
-vErrors = noted(vErrors, instancePath+path149, 34);
+vErrors = noted(vErrors, instancePath+path163, 34);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path149, 1);
+vErrors = noted(vErrors, instancePath+path163, 1);
 errors++;
 }
 }
@@ -7659,20 +8093,20 @@ var _valid0 = _errs14 === errors;
 valid2 = valid2 || _valid0;
 const _errs16 = errors;
 if(!(isNumber(data5))){
-vErrors = noted(vErrors, instancePath+path149, 17);
+vErrors = noted(vErrors, instancePath+path163, 17);
 errors++;
 }
 var _valid0 = _errs16 === errors;
 valid2 = valid2 || _valid0;
 const _errs18 = errors;
 if(typeof data5 !== "boolean"){
-vErrors = noted(vErrors, instancePath+path149, 28);
+vErrors = noted(vErrors, instancePath+path163, 28);
 errors++;
 }
 var _valid0 = _errs18 === errors;
 valid2 = valid2 || _valid0;
 if(!valid2){
-vErrors = noted(vErrors, instancePath+path149, 10);
+vErrors = noted(vErrors, instancePath+path163, 10);
 errors++;
 validate28.errors = vErrors;
 return false;
@@ -7698,7 +8132,7 @@ if(data.atLeast !== undefined){
 let data6 = data.atLeast;
 const _errs20 = errors;
 if(!(isNumber(data6))){
-return refuse(validate28, instancePath+path150, 17);
+return refuse(validate28, instancePath+path164, 17);
 }
 var valid0 = _errs20 === errors;
 }
@@ -7724,16 +8158,16 @@ const _errs24 = errors;
 if(true){
 if(isString(data8)){
 if(isLonger(data8, 4096)){
-return refuse(validate28, instancePath+path151, 34);
+return refuse(validate28, instancePath+path165, 34);
 }
 else {
 if(data8.length < 1){
-return refuse(validate28, instancePath+path151, 21);
+return refuse(validate28, instancePath+path165, 21);
 }
 }
 }
 else {
-return refuse(validate28, instancePath+path151, 1);
+return refuse(validate28, instancePath+path165, 1);
 }
 }
 var valid0 = _errs24 === errors;
@@ -7748,16 +8182,16 @@ const _errs26 = errors;
 if(true){
 if(isString(data9)){
 if(isLonger(data9, 500)){
-return refuse(validate28, instancePath+path152, 33);
+return refuse(validate28, instancePath+path166, 33);
 }
 else {
 if(data9.length < 1){
-return refuse(validate28, instancePath+path152, 21);
+return refuse(validate28, instancePath+path166, 21);
 }
 }
 }
 else {
-return refuse(validate28, instancePath+path152, 1);
+return refuse(validate28, instancePath+path166, 1);
 }
 }
 var valid0 = _errs26 === errors;
@@ -7772,16 +8206,16 @@ const _errs28 = errors;
 if(true){
 if(isString(data10)){
 if(isLonger(data10, 1024)){
-return refuse(validate28, instancePath+path153, 39);
+return refuse(validate28, instancePath+path167, 39);
 }
 else {
 if(data10.length < 1){
-return refuse(validate28, instancePath+path153, 21);
+return refuse(validate28, instancePath+path167, 21);
 }
 }
 }
 else {
-return refuse(validate28, instancePath+path153, 1);
+return refuse(validate28, instancePath+path167, 1);
 }
 }
 var valid0 = _errs28 === errors;
@@ -7811,9 +8245,9 @@ return errors === 0;
 
 export const params_authorizedKey = validate29;
 const schema39 = {};
-const pattern64 = new RegExp("^[A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?$", "u");
-const pattern65 = new RegExp("^\\s*(ssh-(?:ed25519|rsa|dss)|ecdsa-sha2-nistp(?:256|384|521)|sk-(?:ssh-ed25519|ecdsa-sha2-nistp256)@openssh\\.com)[ \\t]+(AAAA[A-Za-z0-9+/]+={0,2})(?:[ \\t]+([^\\n\\r]*\\S))?\\s*$", "u");
-const pattern66 = new RegExp("^[^\\n\\r]*\\S$", "u");
+const pattern67 = new RegExp("^[A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?$", "u");
+const pattern68 = new RegExp("^\\s*(ssh-(?:ed25519|rsa|dss)|ecdsa-sha2-nistp(?:256|384|521)|sk-(?:ssh-ed25519|ecdsa-sha2-nistp256)@openssh\\.com)[ \\t]+(AAAA[A-Za-z0-9+/]+={0,2})(?:[ \\t]+([^\\n\\r]*\\S))?\\s*$", "u");
+const pattern69 = new RegExp("^[^\\n\\r]*\\S$", "u");
 
 function validate29(data, {instancePath=""}={}){
 let vErrors = null;
@@ -7836,12 +8270,12 @@ if(data.user !== undefined){
 let data0 = data.user;
 if(true){
 if(isString(data0)){
-if(!pattern64.test(data0)){
-return refuse(validate29, instancePath+path154, 91);
+if(!pattern67.test(data0)){
+return refuse(validate29, instancePath+path168, 91);
 }
 }
 else {
-return refuse(validate29, instancePath+path154, 1);
+return refuse(validate29, instancePath+path168, 1);
 }
 }
 }
@@ -7852,17 +8286,17 @@ if(data.key !== undefined){
 let data1 = data.key;
 if(true){
 if(isString(data1)){
-if(!pattern65.test(data1)){
-return refuse(validate29, instancePath+path107, 92);
+if(!pattern68.test(data1)){
+return refuse(validate29, instancePath+path108, 92);
 }
 else {
 if(isLonger(data1, 20000)){
-return refuse(validate29, instancePath+path107, 93);
+return refuse(validate29, instancePath+path108, 93);
 }
 }
 }
 else {
-return refuse(validate29, instancePath+path107, 1);
+return refuse(validate29, instancePath+path108, 1);
 }
 }
 }
@@ -7873,17 +8307,17 @@ if(data.options !== undefined){
 let data2 = data.options;
 if(true){
 if(isString(data2)){
-if(!pattern66.test(data2)){
-return refuse(validate29, instancePath+path155, 94);
+if(!pattern69.test(data2)){
+return refuse(validate29, instancePath+path169, 94);
 }
 else {
 if(isLonger(data2, 5000)){
-return refuse(validate29, instancePath+path155, 95);
+return refuse(validate29, instancePath+path169, 95);
 }
 }
 }
 else {
-return refuse(validate29, instancePath+path155, 1);
+return refuse(validate29, instancePath+path169, 1);
 }
 }
 }
@@ -7908,7 +8342,7 @@ let data4 = data3.except;
 if(true){
 if(isArray(data4)){
 if(data4.length > 100){
-return refuse(validate29, instancePath+path156, 86);
+return refuse(validate29, instancePath+path170, 68);
 }
 else {
 const len0 = data4.length;
@@ -7916,17 +8350,17 @@ for(let i0=0; i0<len0; i0++){
 let data5 = data4[i0];
 if(true){
 if(isString(data5)){
-if(!pattern65.test(data5)){
-return refuse(validate29, instancePath+path157 + i0, 92);
+if(!pattern68.test(data5)){
+return refuse(validate29, instancePath+path171 + i0, 92);
 }
 else {
 if(isLonger(data5, 20000)){
-return refuse(validate29, instancePath+path157 + i0, 93);
+return refuse(validate29, instancePath+path171 + i0, 93);
 }
 }
 }
 else {
-return refuse(validate29, instancePath+path157 + i0, 1);
+return refuse(validate29, instancePath+path171 + i0, 1);
 }
 }
 if(!true){
@@ -7936,7 +8370,7 @@ break;
 }
 }
 else {
-return refuse(validate29, instancePath+path156, 14);
+return refuse(validate29, instancePath+path170, 14);
 }
 }
 }
@@ -7964,7 +8398,7 @@ return errors === 0;
 
 export const params_certificate = validate30;
 const schema40 = {"properties":{"path":0,"keyPath":0,"pair":0,"authority":0,"from":0,"trusted":0,"names":0,"usages":0,"keyType":0,"days":0,"renewDays":0,"ports":0,"owner":0,"group":0,"mode":0,"keyMode":0}};
-const pattern70 = new RegExp("^(\\*\\.)?[A-Za-z0-9_:]([A-Za-z0-9._:-]*[A-Za-z0-9])?$", "u");
+const pattern73 = new RegExp("^(\\*\\.)?[A-Za-z0-9_:]([A-Za-z0-9._:-]*[A-Za-z0-9])?$", "u");
 
 function validate30(data, {instancePath=""}={}){
 let vErrors = null;
@@ -8011,17 +8445,17 @@ if(data.path !== undefined){
 let data0 = data.path;
 if(true){
 if(isString(data0)){
-if(!pattern43.test(data0)){
-return refuse(validate30, instancePath+path64, 70);
+if(!pattern46.test(data0)){
+return refuse(validate30, instancePath+path65, 71);
 }
 else {
 if(isLonger(data0, 4096)){
-return refuse(validate30, instancePath+path64, 34);
+return refuse(validate30, instancePath+path65, 34);
 }
 }
 }
 else {
-return refuse(validate30, instancePath+path64, 1);
+return refuse(validate30, instancePath+path65, 1);
 }
 }
 }
@@ -8032,17 +8466,17 @@ if(data.keyPath !== undefined){
 let data1 = data.keyPath;
 if(true){
 if(isString(data1)){
-if(!pattern43.test(data1)){
-return refuse(validate30, instancePath+path158, 70);
+if(!pattern46.test(data1)){
+return refuse(validate30, instancePath+path172, 71);
 }
 else {
 if(isLonger(data1, 4096)){
-return refuse(validate30, instancePath+path158, 34);
+return refuse(validate30, instancePath+path172, 34);
 }
 }
 }
 else {
-return refuse(validate30, instancePath+path158, 1);
+return refuse(validate30, instancePath+path172, 1);
 }
 }
 }
@@ -8055,12 +8489,12 @@ if(true){
 if(isTable(data2)){
 let missing1;
 if(((data2.certificate === undefined) && (missing1 = "certificate")) || ((data2.key === undefined) && (missing1 = "key"))){
-return refuse(validate30, instancePath+path159, lacking(missing1));
+return refuse(validate30, instancePath+path173, lacking(missing1));
 }
 else {
 for(const key1 in data2){
 if(!((key1 === "certificate") || (key1 === "key"))){
-return refuse(validate30, instancePath+path159, 0);
+return refuse(validate30, instancePath+path173, 0);
 break;
 }
 }
@@ -8070,16 +8504,16 @@ let data3 = data2.certificate;
 if(true){
 if(isString(data3)){
 if(isLonger(data3, 100000)){
-return refuse(validate30, instancePath+path160, 96);
+return refuse(validate30, instancePath+path174, 96);
 }
 else {
 if(data3.length < 1){
-return refuse(validate30, instancePath+path160, 21);
+return refuse(validate30, instancePath+path174, 21);
 }
 }
 }
 else {
-return refuse(validate30, instancePath+path160, 1);
+return refuse(validate30, instancePath+path174, 1);
 }
 }
 }
@@ -8091,16 +8525,16 @@ let data4 = data2.key;
 if(true){
 if(isString(data4)){
 if(isLonger(data4, 100000)){
-return refuse(validate30, instancePath+path161, 96);
+return refuse(validate30, instancePath+path175, 96);
 }
 else {
 if(data4.length < 1){
-return refuse(validate30, instancePath+path161, 21);
+return refuse(validate30, instancePath+path175, 21);
 }
 }
 }
 else {
-return refuse(validate30, instancePath+path161, 1);
+return refuse(validate30, instancePath+path175, 1);
 }
 }
 }
@@ -8111,7 +8545,7 @@ else {
 }
 }
 else {
-return refuse(validate30, instancePath+path159, 18);
+return refuse(validate30, instancePath+path173, 18);
 }
 }
 }
@@ -8124,12 +8558,12 @@ if(true){
 if(isTable(data5)){
 let missing2;
 if(((data5.certificate === undefined) && (missing2 = "certificate")) || ((data5.key === undefined) && (missing2 = "key"))){
-return refuse(validate30, instancePath+path162, lacking(missing2));
+return refuse(validate30, instancePath+path176, lacking(missing2));
 }
 else {
 for(const key2 in data5){
 if(!((key2 === "certificate") || (key2 === "key"))){
-return refuse(validate30, instancePath+path162, 0);
+return refuse(validate30, instancePath+path176, 0);
 break;
 }
 }
@@ -8139,16 +8573,16 @@ let data6 = data5.certificate;
 if(true){
 if(isString(data6)){
 if(isLonger(data6, 100000)){
-return refuse(validate30, instancePath+path163, 96);
+return refuse(validate30, instancePath+path177, 96);
 }
 else {
 if(data6.length < 1){
-return refuse(validate30, instancePath+path163, 21);
+return refuse(validate30, instancePath+path177, 21);
 }
 }
 }
 else {
-return refuse(validate30, instancePath+path163, 1);
+return refuse(validate30, instancePath+path177, 1);
 }
 }
 }
@@ -8160,16 +8594,16 @@ let data7 = data5.key;
 if(true){
 if(isString(data7)){
 if(isLonger(data7, 100000)){
-return refuse(validate30, instancePath+path164, 96);
+return refuse(validate30, instancePath+path178, 96);
 }
 else {
 if(data7.length < 1){
-return refuse(validate30, instancePath+path164, 21);
+return refuse(validate30, instancePath+path178, 21);
 }
 }
 }
 else {
-return refuse(validate30, instancePath+path164, 1);
+return refuse(validate30, instancePath+path178, 1);
 }
 }
 }
@@ -8180,7 +8614,7 @@ else {
 }
 }
 else {
-return refuse(validate30, instancePath+path162, 18);
+return refuse(validate30, instancePath+path176, 18);
 }
 }
 }
@@ -8190,10 +8624,10 @@ if(true){
 if(data.from !== undefined){
 let data8 = data.from;
 if(!isString(data8)){
-return refuse(validate30, instancePath+path165, 1);
+return refuse(validate30, instancePath+path179, 1);
 }
 if("controller" !== data8){
-return refuse(validate30, instancePath+path165, 2);
+return refuse(validate30, instancePath+path179, 2);
 }
 }
 else {
@@ -8204,11 +8638,11 @@ let data9 = data.trusted;
 if(true){
 if(isString(data9)){
 if(isLonger(data9, 100000)){
-return refuse(validate30, instancePath+path135, 96);
+return refuse(validate30, instancePath+path149, 96);
 }
 }
 else {
-return refuse(validate30, instancePath+path135, 1);
+return refuse(validate30, instancePath+path149, 1);
 }
 }
 }
@@ -8219,7 +8653,7 @@ let data10 = data.names;
 if(true){
 if(isArray(data10)){
 if(data10.length > 100){
-return refuse(validate30, instancePath+path166, 86);
+return refuse(validate30, instancePath+path180, 68);
 }
 else {
 const len0 = data10.length;
@@ -8227,17 +8661,17 @@ for(let i0=0; i0<len0; i0++){
 let data11 = data10[i0];
 if(true){
 if(isString(data11)){
-if(!pattern70.test(data11)){
-return refuse(validate30, instancePath+path167 + i0, 97);
+if(!pattern73.test(data11)){
+return refuse(validate30, instancePath+path181 + i0, 97);
 }
 else {
 if(isLonger(data11, 253)){
-return refuse(validate30, instancePath+path167 + i0, 53);
+return refuse(validate30, instancePath+path181 + i0, 53);
 }
 }
 }
 else {
-return refuse(validate30, instancePath+path167 + i0, 1);
+return refuse(validate30, instancePath+path181 + i0, 1);
 }
 }
 if(!true){
@@ -8247,7 +8681,7 @@ break;
 }
 }
 else {
-return refuse(validate30, instancePath+path166, 14);
+return refuse(validate30, instancePath+path180, 14);
 }
 }
 if(true){
@@ -8255,17 +8689,17 @@ let data12 = data.usages;
 if(true){
 if(isArray(data12)){
 if(data12.length < 1){
-return refuse(validate30, instancePath+path168, 41);
+return refuse(validate30, instancePath+path182, 41);
 }
 else {
 const len1 = data12.length;
 for(let i1=0; i1<len1; i1++){
 let data13 = data12[i1];
 if(!isString(data13)){
-return refuse(validate30, instancePath+path169 + i1, 1);
+return refuse(validate30, instancePath+path183 + i1, 1);
 }
 if(!((data13 === "server") || (data13 === "client"))){
-return refuse(validate30, instancePath+path169 + i1, 49);
+return refuse(validate30, instancePath+path183 + i1, 49);
 }
 if(!true){
 break;
@@ -8274,30 +8708,30 @@ break;
 }
 }
 else {
-return refuse(validate30, instancePath+path168, 14);
+return refuse(validate30, instancePath+path182, 14);
 }
 }
 if(true){
 let data14 = data.keyType;
 if(!isString(data14)){
-return refuse(validate30, instancePath+path170, 1);
+return refuse(validate30, instancePath+path184, 1);
 }
 if(!(((data14 === "ec") || (data14 === "rsa")) || (data14 === "ed25519"))){
-return refuse(validate30, instancePath+path170, 49);
+return refuse(validate30, instancePath+path184, 49);
 }
 if(true){
 let data15 = data.days;
 if(!(isInteger(data15))){
-return refuse(validate30, instancePath+path171, 3);
+return refuse(validate30, instancePath+path185, 3);
 }
 if(true){
 if(isNumber(data15)){
 if(data15 > 3650 || isNaN(data15)){
-return refuse(validate30, instancePath+path171, 98);
+return refuse(validate30, instancePath+path185, 98);
 }
 else {
 if(data15 < 1 || isNaN(data15)){
-return refuse(validate30, instancePath+path171, 5);
+return refuse(validate30, instancePath+path185, 5);
 }
 }
 }
@@ -8306,16 +8740,16 @@ if(true){
 if(data.renewDays !== undefined){
 let data16 = data.renewDays;
 if(!(isInteger(data16))){
-return refuse(validate30, instancePath+path172, 3);
+return refuse(validate30, instancePath+path186, 3);
 }
 if(true){
 if(isNumber(data16)){
 if(data16 > 3649 || isNaN(data16)){
-return refuse(validate30, instancePath+path172, 99);
+return refuse(validate30, instancePath+path186, 99);
 }
 else {
 if(data16 < 1 || isNaN(data16)){
-return refuse(validate30, instancePath+path172, 5);
+return refuse(validate30, instancePath+path186, 5);
 }
 }
 }
@@ -8329,27 +8763,27 @@ let data17 = data.ports;
 if(true){
 if(isArray(data17)){
 if(data17.length > 16){
-return refuse(validate30, instancePath+path73, 37);
+return refuse(validate30, instancePath+path74, 37);
 }
 else {
 if(data17.length < 1){
-return refuse(validate30, instancePath+path73, 41);
+return refuse(validate30, instancePath+path74, 41);
 }
 else {
 const len2 = data17.length;
 for(let i2=0; i2<len2; i2++){
 let data18 = data17[i2];
 if(!(isInteger(data18))){
-return refuse(validate30, instancePath+path74 + i2, 3);
+return refuse(validate30, instancePath+path75 + i2, 3);
 }
 if(true){
 if(isNumber(data18)){
 if(data18 > 65535 || isNaN(data18)){
-return refuse(validate30, instancePath+path74 + i2, 43);
+return refuse(validate30, instancePath+path75 + i2, 43);
 }
 else {
 if(data18 < 1 || isNaN(data18)){
-return refuse(validate30, instancePath+path74 + i2, 5);
+return refuse(validate30, instancePath+path75 + i2, 5);
 }
 }
 }
@@ -8362,7 +8796,7 @@ break;
 }
 }
 else {
-return refuse(validate30, instancePath+path73, 14);
+return refuse(validate30, instancePath+path74, 14);
 }
 }
 }
@@ -8372,39 +8806,39 @@ if(true){
 let data19 = data.owner;
 if(true){
 if(isString(data19)){
-if(!pattern60.test(data19)){
-return refuse(validate30, instancePath+path144, 87);
+if(!pattern63.test(data19)){
+return refuse(validate30, instancePath+path158, 87);
 }
 }
 else {
-return refuse(validate30, instancePath+path144, 1);
+return refuse(validate30, instancePath+path158, 1);
 }
 }
 if(true){
 let data20 = data.group;
 if(true){
 if(isString(data20)){
-if(!pattern60.test(data20)){
-return refuse(validate30, instancePath+path71, 87);
+if(!pattern63.test(data20)){
+return refuse(validate30, instancePath+path72, 87);
 }
 }
 else {
-return refuse(validate30, instancePath+path71, 1);
+return refuse(validate30, instancePath+path72, 1);
 }
 }
 if(true){
 let data21 = data.mode;
 if(!(isInteger(data21))){
-return refuse(validate30, instancePath+path139, 3);
+return refuse(validate30, instancePath+path153, 3);
 }
 if(true){
 if(isNumber(data21)){
 if(data21 > 4095 || isNaN(data21)){
-return refuse(validate30, instancePath+path139, 83);
+return refuse(validate30, instancePath+path153, 84);
 }
 else {
 if(data21 < 0 || isNaN(data21)){
-return refuse(validate30, instancePath+path139, 7);
+return refuse(validate30, instancePath+path153, 7);
 }
 }
 }
@@ -8412,16 +8846,16 @@ return refuse(validate30, instancePath+path139, 7);
 if(true){
 let data22 = data.keyMode;
 if(!(isInteger(data22))){
-return refuse(validate30, instancePath+path173, 3);
+return refuse(validate30, instancePath+path187, 3);
 }
 if(true){
 if(isNumber(data22)){
 if(data22 > 4095 || isNaN(data22)){
-return refuse(validate30, instancePath+path173, 83);
+return refuse(validate30, instancePath+path187, 84);
 }
 else {
 if(data22 < 0 || isNaN(data22)){
-return refuse(validate30, instancePath+path173, 7);
+return refuse(validate30, instancePath+path187, 7);
 }
 }
 }
@@ -8454,9 +8888,9 @@ return errors === 0;
 
 export const params_command = validate31;
 const schema41 = {"properties":{"name":0,"argv":0,"unless":0,"runOn":0,"creates":0,"timeoutMs":0,"user":0,"directory":0,"environment":0,"tty":0,"changesNothing":0,"mayStop":0,"onInterrupted":0}};
-const pattern73 = new RegExp("^([a-z][a-z0-9-]{0,62}\\.)?[a-z][a-zA-Z0-9]{0,40}:.+$", "u");
-const pattern77 = new RegExp("^[A-Za-z_][A-Za-z0-9_]*$", "u");
-const pattern78 = new RegExp("^(\\*|[^\\s/]+\\.service|(tcp|udp)\\/[\\d*]+|container\\/\\S+)$", "u");
+const pattern76 = new RegExp("^([a-z][a-z0-9-]{0,62}\\.)?[a-z][a-zA-Z0-9]{0,40}:.+$", "u");
+const pattern80 = new RegExp("^[A-Za-z_][A-Za-z0-9_]*$", "u");
+const pattern81 = new RegExp("^(\\*|[^\\s/]+\\.service|(tcp|udp)\\/[\\d*]+|container\\/\\S+)$", "u");
 
 function validate31(data, {instancePath=""}={}){
 let vErrors = null;
@@ -8515,11 +8949,11 @@ const _errs4 = errors;
 if(true){
 if(isArray(data1)){
 if(data1.length > 256){
-return refuse(validate31, instancePath+path69, 51);
+return refuse(validate31, instancePath+path70, 51);
 }
 else {
 if(data1.length < 1){
-return refuse(validate31, instancePath+path69, 41);
+return refuse(validate31, instancePath+path70, 41);
 }
 else {
 var valid1 = true;
@@ -8530,11 +8964,11 @@ const _errs6 = errors;
 if(true){
 if(isString(data2)){
 if(isLonger(data2, 65536)){
-return refuse(validate31, instancePath+path70 + i0, 27);
+return refuse(validate31, instancePath+path71 + i0, 27);
 }
 }
 else {
-return refuse(validate31, instancePath+path70 + i0, 1);
+return refuse(validate31, instancePath+path71 + i0, 1);
 }
 }
 var valid1 = _errs6 === errors;
@@ -8546,7 +8980,7 @@ break;
 }
 }
 else {
-return refuse(validate31, instancePath+path69, 14);
+return refuse(validate31, instancePath+path70, 14);
 }
 }
 var valid0 = _errs4 === errors;
@@ -8561,11 +8995,11 @@ const _errs8 = errors;
 if(true){
 if(isArray(data3)){
 if(data3.length > 256){
-return refuse(validate31, instancePath+path174, 51);
+return refuse(validate31, instancePath+path188, 51);
 }
 else {
 if(data3.length < 1){
-return refuse(validate31, instancePath+path174, 41);
+return refuse(validate31, instancePath+path188, 41);
 }
 else {
 var valid2 = true;
@@ -8576,11 +9010,11 @@ const _errs10 = errors;
 if(true){
 if(isString(data4)){
 if(isLonger(data4, 65536)){
-return refuse(validate31, instancePath+path175 + i1, 27);
+return refuse(validate31, instancePath+path189 + i1, 27);
 }
 }
 else {
-return refuse(validate31, instancePath+path175 + i1, 1);
+return refuse(validate31, instancePath+path189 + i1, 1);
 }
 }
 var valid2 = _errs10 === errors;
@@ -8592,7 +9026,7 @@ break;
 }
 }
 else {
-return refuse(validate31, instancePath+path174, 14);
+return refuse(validate31, instancePath+path188, 14);
 }
 }
 var valid0 = _errs8 === errors;
@@ -8613,17 +9047,17 @@ let data6 = data5[i2];
 const _errs14 = errors;
 if(true){
 if(isString(data6)){
-if(!pattern73.test(data6)){
-return refuse(validate31, instancePath+path176 + i2, 100);
+if(!pattern76.test(data6)){
+return refuse(validate31, instancePath+path190 + i2, 100);
 }
 else {
 if(isLonger(data6, 4200)){
-return refuse(validate31, instancePath+path176 + i2, 68);
+return refuse(validate31, instancePath+path190 + i2, 69);
 }
 }
 }
 else {
-return refuse(validate31, instancePath+path176 + i2, 1);
+return refuse(validate31, instancePath+path190 + i2, 1);
 }
 }
 var valid3 = _errs14 === errors;
@@ -8647,17 +9081,17 @@ let data7 = data.creates;
 const _errs16 = errors;
 if(true){
 if(isString(data7)){
-if(!pattern43.test(data7)){
-return refuse(validate31, instancePath+path177, 70);
+if(!pattern46.test(data7)){
+return refuse(validate31, instancePath+path191, 71);
 }
 else {
 if(isLonger(data7, 4096)){
-return refuse(validate31, instancePath+path177, 34);
+return refuse(validate31, instancePath+path191, 34);
 }
 }
 }
 else {
-return refuse(validate31, instancePath+path177, 1);
+return refuse(validate31, instancePath+path191, 1);
 }
 }
 var valid0 = _errs16 === errors;
@@ -8669,16 +9103,16 @@ if(valid0){
 let data8 = data.timeoutMs;
 const _errs18 = errors;
 if(!(isInteger(data8))){
-return refuse(validate31, instancePath+path60, 3);
+return refuse(validate31, instancePath+path61, 3);
 }
 if(errors === _errs18){
 if(isNumber(data8)){
 if(data8 > 604800000 || isNaN(data8)){
-return refuse(validate31, instancePath+path60, 101);
+return refuse(validate31, instancePath+path61, 101);
 }
 else {
 if(data8 < 1000 || isNaN(data8)){
-return refuse(validate31, instancePath+path60, 16);
+return refuse(validate31, instancePath+path61, 16);
 }
 }
 }
@@ -8690,12 +9124,12 @@ let data9 = data.user;
 const _errs20 = errors;
 if(true){
 if(isString(data9)){
-if(!pattern60.test(data9)){
-return refuse(validate31, instancePath+path154, 87);
+if(!pattern63.test(data9)){
+return refuse(validate31, instancePath+path168, 87);
 }
 }
 else {
-return refuse(validate31, instancePath+path154, 1);
+return refuse(validate31, instancePath+path168, 1);
 }
 }
 var valid0 = _errs20 === errors;
@@ -8709,17 +9143,17 @@ let data10 = data.directory;
 const _errs22 = errors;
 if(true){
 if(isString(data10)){
-if(!pattern43.test(data10)){
-return refuse(validate31, instancePath+path178, 70);
+if(!pattern46.test(data10)){
+return refuse(validate31, instancePath+path192, 71);
 }
 else {
 if(isLonger(data10, 4096)){
-return refuse(validate31, instancePath+path178, 34);
+return refuse(validate31, instancePath+path192, 34);
 }
 }
 }
 else {
-return refuse(validate31, instancePath+path178, 1);
+return refuse(validate31, instancePath+path192, 1);
 }
 }
 var valid0 = _errs22 === errors;
@@ -8737,19 +9171,19 @@ for(const key1 in data11){
 const _errs26 = errors;
 if(true){
 if(isString(key1)){
-if(!pattern77.test(key1)){
-vErrors = noted(vErrors, instancePath+path179, 102);
+if(!pattern80.test(key1)){
+vErrors = noted(vErrors, instancePath+path193, 102);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path179, 1);
+vErrors = noted(vErrors, instancePath+path193, 1);
 errors++;
 }
 }
 var valid4 = _errs26 === errors;
 if(!valid4){
-vErrors = noted(vErrors, instancePath+path179, 64);
+vErrors = noted(vErrors, instancePath+path193, 64);
 errors++;
 validate31.errors = vErrors;
 return false;
@@ -8763,11 +9197,11 @@ const _errs29 = errors;
 if(true){
 if(isString(data12)){
 if(isLonger(data12, 65536)){
-return refuse(validate31, instancePath+path180 + key2.replace(/[~/]/g, escaped), 27);
+return refuse(validate31, instancePath+path194 + key2.replace(/[~/]/g, escaped), 27);
 }
 }
 else {
-return refuse(validate31, instancePath+path180 + key2.replace(/[~/]/g, escaped), 1);
+return refuse(validate31, instancePath+path194 + key2.replace(/[~/]/g, escaped), 1);
 }
 }
 var valid5 = _errs29 === errors;
@@ -8778,7 +9212,7 @@ break;
 }
 }
 else {
-return refuse(validate31, instancePath+path179, 18);
+return refuse(validate31, instancePath+path193, 18);
 }
 }
 var valid0 = _errs24 === errors;
@@ -8789,7 +9223,7 @@ var valid0 = true;
 if(valid0){
 const _errs31 = errors;
 if(typeof data.tty !== "boolean"){
-return refuse(validate31, instancePath+path83, 28);
+return refuse(validate31, instancePath+path84, 28);
 }
 var valid0 = _errs31 === errors;
 if(valid0){
@@ -8810,7 +9244,7 @@ const _errs35 = errors;
 if(true){
 if(isArray(data15)){
 if(data15.length > 256){
-return refuse(validate31, instancePath+path181, 51);
+return refuse(validate31, instancePath+path195, 51);
 }
 else {
 var valid6 = true;
@@ -8820,17 +9254,17 @@ let data16 = data15[i3];
 const _errs37 = errors;
 if(true){
 if(isString(data16)){
-if(!pattern78.test(data16)){
-return refuse(validate31, instancePath+path182 + i3, 103);
+if(!pattern81.test(data16)){
+return refuse(validate31, instancePath+path196 + i3, 103);
 }
 else {
 if(isLonger(data16, 300)){
-return refuse(validate31, instancePath+path182 + i3, 13);
+return refuse(validate31, instancePath+path196 + i3, 13);
 }
 }
 }
 else {
-return refuse(validate31, instancePath+path182 + i3, 1);
+return refuse(validate31, instancePath+path196 + i3, 1);
 }
 }
 var valid6 = _errs37 === errors;
@@ -8841,7 +9275,7 @@ break;
 }
 }
 else {
-return refuse(validate31, instancePath+path181, 14);
+return refuse(validate31, instancePath+path195, 14);
 }
 }
 var valid0 = _errs35 === errors;
@@ -8853,10 +9287,10 @@ if(valid0){
 let data17 = data.onInterrupted;
 const _errs39 = errors;
 if(!isString(data17)){
-return refuse(validate31, instancePath+path183, 1);
+return refuse(validate31, instancePath+path197, 1);
 }
 if(!((data17 === "rerun") || (data17 === "fail"))){
-return refuse(validate31, instancePath+path183, 49);
+return refuse(validate31, instancePath+path197, 49);
 }
 var valid0 = _errs39 === errors;
 }
@@ -8884,7 +9318,7 @@ return errors === 0;
 
 export const params_compose = validate32;
 const schema42 = {};
-const pattern79 = new RegExp("^[a-z0-9][a-z0-9_-]{0,62}$", "u");
+const pattern82 = new RegExp("^[a-z0-9][a-z0-9_-]{0,62}$", "u");
 
 function validate32(data, {instancePath=""}={}){
 let vErrors = null;
@@ -8915,7 +9349,7 @@ let data0 = data.name;
 const _errs2 = errors;
 if(true){
 if(isString(data0)){
-if(!pattern79.test(data0)){
+if(!pattern82.test(data0)){
 return refuse(validate32, instancePath+path22, 104);
 }
 }
@@ -8958,17 +9392,17 @@ let data2 = data.directory;
 const _errs6 = errors;
 if(true){
 if(isString(data2)){
-if(!pattern43.test(data2)){
-return refuse(validate32, instancePath+path178, 70);
+if(!pattern46.test(data2)){
+return refuse(validate32, instancePath+path192, 71);
 }
 else {
 if(isLonger(data2, 4096)){
-return refuse(validate32, instancePath+path178, 34);
+return refuse(validate32, instancePath+path192, 34);
 }
 }
 }
 else {
-return refuse(validate32, instancePath+path178, 1);
+return refuse(validate32, instancePath+path192, 1);
 }
 }
 var valid0 = _errs6 === errors;
@@ -8985,19 +9419,19 @@ for(const key1 in data3){
 const _errs10 = errors;
 if(true){
 if(isString(key1)){
-if(!pattern77.test(key1)){
-vErrors = noted(vErrors, instancePath+path179, 102);
+if(!pattern80.test(key1)){
+vErrors = noted(vErrors, instancePath+path193, 102);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path179, 1);
+vErrors = noted(vErrors, instancePath+path193, 1);
 errors++;
 }
 }
 var valid1 = _errs10 === errors;
 if(!valid1){
-vErrors = noted(vErrors, instancePath+path179, 64);
+vErrors = noted(vErrors, instancePath+path193, 64);
 errors++;
 validate32.errors = vErrors;
 return false;
@@ -9011,11 +9445,11 @@ const _errs13 = errors;
 if(true){
 if(isString(data4)){
 if(isLonger(data4, 65536)){
-return refuse(validate32, instancePath+path180 + key2.replace(/[~/]/g, escaped), 27);
+return refuse(validate32, instancePath+path194 + key2.replace(/[~/]/g, escaped), 27);
 }
 }
 else {
-return refuse(validate32, instancePath+path180 + key2.replace(/[~/]/g, escaped), 1);
+return refuse(validate32, instancePath+path194 + key2.replace(/[~/]/g, escaped), 1);
 }
 }
 var valid2 = _errs13 === errors;
@@ -9026,7 +9460,7 @@ break;
 }
 }
 else {
-return refuse(validate32, instancePath+path179, 18);
+return refuse(validate32, instancePath+path193, 18);
 }
 }
 var valid0 = _errs8 === errors;
@@ -9034,16 +9468,16 @@ if(valid0){
 let data5 = data.timeoutMs;
 const _errs15 = errors;
 if(!(isInteger(data5))){
-return refuse(validate32, instancePath+path60, 3);
+return refuse(validate32, instancePath+path61, 3);
 }
 if(errors === _errs15){
 if(isNumber(data5)){
 if(data5 > 86400000 || isNaN(data5)){
-return refuse(validate32, instancePath+path60, 57);
+return refuse(validate32, instancePath+path61, 57);
 }
 else {
 if(data5 < 1000 || isNaN(data5)){
-return refuse(validate32, instancePath+path60, 16);
+return refuse(validate32, instancePath+path61, 16);
 }
 }
 }
@@ -9066,13 +9500,13 @@ return errors === 0;
 
 export const params_container = validate33;
 const schema43 = {"properties":{"name":0,"image":0,"archive":0,"engine":0,"command":0,"environment":0,"ports":0,"volumes":0,"network":0,"user":0,"readOnly":0,"options":0,"after":0,"stopSeconds":0}};
-const pattern83 = new RegExp("^[a-z0-9][a-z0-9.-]*(:[0-9]+)?\\/[a-z0-9._/-]+(:[A-Za-z0-9._-]+)?@sha256:[0-9a-f]{64}$", "u");
-const pattern86 = new RegExp("^[^\\n\\r\\0]*$", "u");
-const pattern90 = new RegExp("^([0-9a-f.:[\\]]+:)?[0-9]{1,5}:[0-9]{1,5}(\\/(tcp|udp))?$", "u");
-const pattern92 = new RegExp("^\\/[^:]*:\\/[^:]*(:[a-zA-Z,]+)?$", "u");
-const pattern94 = new RegExp("^[a-z0-9][a-z0-9_.:-]*$", "u");
-const pattern96 = new RegExp("^[A-Za-z0-9_][A-Za-z0-9_.-]*(:[A-Za-z0-9_][A-Za-z0-9_.-]*)?$", "u");
-const pattern99 = new RegExp("^[A-Za-z0-9:_.\\\\@-]+$", "u");
+const pattern86 = new RegExp("^[a-z0-9][a-z0-9.-]*(:[0-9]+)?\\/[a-z0-9._/-]+(:[A-Za-z0-9._-]+)?@sha256:[0-9a-f]{64}$", "u");
+const pattern89 = new RegExp("^[^\\n\\r\\0]*$", "u");
+const pattern93 = new RegExp("^([0-9a-f.:[\\]]+:)?[0-9]{1,5}:[0-9]{1,5}(\\/(tcp|udp))?$", "u");
+const pattern95 = new RegExp("^\\/[^:]*:\\/[^:]*(:[a-zA-Z,]+)?$", "u");
+const pattern97 = new RegExp("^[a-z0-9][a-z0-9_.:-]*$", "u");
+const pattern99 = new RegExp("^[A-Za-z0-9_][A-Za-z0-9_.-]*(:[A-Za-z0-9_][A-Za-z0-9_.-]*)?$", "u");
+const pattern102 = new RegExp("^[A-Za-z0-9:_.\\\\@-]+$", "u");
 
 function validate33(data, {instancePath=""}={}){
 let vErrors = null;
@@ -9124,7 +9558,7 @@ let data0 = data.name;
 const _errs2 = errors;
 if(true){
 if(isString(data0)){
-if(!pattern79.test(data0)){
+if(!pattern82.test(data0)){
 return refuse(validate33, instancePath+path22, 104);
 }
 }
@@ -9143,17 +9577,17 @@ let data1 = data.image;
 const _errs4 = errors;
 if(true){
 if(isString(data1)){
-if(!pattern83.test(data1)){
-return refuse(validate33, instancePath+path184, 105);
+if(!pattern86.test(data1)){
+return refuse(validate33, instancePath+path198, 105);
 }
 else {
 if(isLonger(data1, 1024)){
-return refuse(validate33, instancePath+path184, 39);
+return refuse(validate33, instancePath+path198, 39);
 }
 }
 }
 else {
-return refuse(validate33, instancePath+path184, 1);
+return refuse(validate33, instancePath+path198, 1);
 }
 }
 var valid0 = _errs4 === errors;
@@ -9169,13 +9603,13 @@ if(true){
 if(isTable(data2)){
 let missing1;
 if((data2.sha256 === undefined) && (missing1 = "sha256")){
-return refuse(validate33, instancePath+path185, lacking(missing1));
+return refuse(validate33, instancePath+path199, lacking(missing1));
 }
 else {
 const _errs8 = errors;
 for(const key1 in data2){
 if(!((key1 === "sha256") || (key1 === "id"))){
-return refuse(validate33, instancePath+path185, 0);
+return refuse(validate33, instancePath+path199, 0);
 break;
 }
 }
@@ -9186,11 +9620,11 @@ const _errs9 = errors;
 if(true){
 if(isString(data3)){
 if(!pattern5.test(data3)){
-return refuse(validate33, instancePath+path186, 8);
+return refuse(validate33, instancePath+path200, 8);
 }
 }
 else {
-return refuse(validate33, instancePath+path186, 1);
+return refuse(validate33, instancePath+path200, 1);
 }
 }
 var valid1 = _errs9 === errors;
@@ -9205,11 +9639,11 @@ const _errs11 = errors;
 if(true){
 if(isString(data4)){
 if(!pattern5.test(data4)){
-return refuse(validate33, instancePath+path187, 8);
+return refuse(validate33, instancePath+path201, 8);
 }
 }
 else {
-return refuse(validate33, instancePath+path187, 1);
+return refuse(validate33, instancePath+path201, 1);
 }
 }
 var valid1 = _errs11 === errors;
@@ -9222,7 +9656,7 @@ var valid1 = true;
 }
 }
 else {
-return refuse(validate33, instancePath+path185, 18);
+return refuse(validate33, instancePath+path199, 18);
 }
 }
 var valid0 = _errs6 === errors;
@@ -9234,10 +9668,10 @@ if(valid0){
 let data5 = data.engine;
 const _errs13 = errors;
 if(!isString(data5)){
-return refuse(validate33, instancePath+path188, 1);
+return refuse(validate33, instancePath+path202, 1);
 }
 if(!((data5 === "podman") || (data5 === "docker"))){
-return refuse(validate33, instancePath+path188, 49);
+return refuse(validate33, instancePath+path202, 49);
 }
 var valid0 = _errs13 === errors;
 if(valid0){
@@ -9246,7 +9680,7 @@ const _errs15 = errors;
 if(true){
 if(isArray(data6)){
 if(data6.length > 256){
-return refuse(validate33, instancePath+path82, 51);
+return refuse(validate33, instancePath+path83, 51);
 }
 else {
 var valid2 = true;
@@ -9256,17 +9690,17 @@ let data7 = data6[i0];
 const _errs17 = errors;
 if(true){
 if(isString(data7)){
-if(!pattern86.test(data7)){
-return refuse(validate33, instancePath+path147 + i0, 106);
+if(!pattern89.test(data7)){
+return refuse(validate33, instancePath+path161 + i0, 106);
 }
 else {
 if(isLonger(data7, 4096)){
-return refuse(validate33, instancePath+path147 + i0, 34);
+return refuse(validate33, instancePath+path161 + i0, 34);
 }
 }
 }
 else {
-return refuse(validate33, instancePath+path147 + i0, 1);
+return refuse(validate33, instancePath+path161 + i0, 1);
 }
 }
 var valid2 = _errs17 === errors;
@@ -9277,7 +9711,7 @@ break;
 }
 }
 else {
-return refuse(validate33, instancePath+path82, 14);
+return refuse(validate33, instancePath+path83, 14);
 }
 }
 var valid0 = _errs15 === errors;
@@ -9290,19 +9724,19 @@ for(const key2 in data8){
 const _errs21 = errors;
 if(true){
 if(isString(key2)){
-if(!pattern77.test(key2)){
-vErrors = noted(vErrors, instancePath+path179, 102);
+if(!pattern80.test(key2)){
+vErrors = noted(vErrors, instancePath+path193, 102);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path179, 1);
+vErrors = noted(vErrors, instancePath+path193, 1);
 errors++;
 }
 }
 var valid3 = _errs21 === errors;
 if(!valid3){
-vErrors = noted(vErrors, instancePath+path179, 64);
+vErrors = noted(vErrors, instancePath+path193, 64);
 errors++;
 validate33.errors = vErrors;
 return false;
@@ -9315,17 +9749,17 @@ let data9 = data8[key3];
 const _errs24 = errors;
 if(true){
 if(isString(data9)){
-if(!pattern86.test(data9)){
-return refuse(validate33, instancePath+path180 + key3.replace(/[~/]/g, escaped), 106);
+if(!pattern89.test(data9)){
+return refuse(validate33, instancePath+path194 + key3.replace(/[~/]/g, escaped), 106);
 }
 else {
 if(isLonger(data9, 32768)){
-return refuse(validate33, instancePath+path180 + key3.replace(/[~/]/g, escaped), 19);
+return refuse(validate33, instancePath+path194 + key3.replace(/[~/]/g, escaped), 19);
 }
 }
 }
 else {
-return refuse(validate33, instancePath+path180 + key3.replace(/[~/]/g, escaped), 1);
+return refuse(validate33, instancePath+path194 + key3.replace(/[~/]/g, escaped), 1);
 }
 }
 var valid4 = _errs24 === errors;
@@ -9336,7 +9770,7 @@ break;
 }
 }
 else {
-return refuse(validate33, instancePath+path179, 18);
+return refuse(validate33, instancePath+path193, 18);
 }
 }
 var valid0 = _errs19 === errors;
@@ -9346,7 +9780,7 @@ const _errs26 = errors;
 if(true){
 if(isArray(data10)){
 if(data10.length > 100){
-return refuse(validate33, instancePath+path73, 86);
+return refuse(validate33, instancePath+path74, 68);
 }
 else {
 var valid5 = true;
@@ -9356,16 +9790,16 @@ let data11 = data10[i1];
 const _errs28 = errors;
 const _errs30 = errors;
 if(isString(data11)){
-if(!pattern86.test(data11)){
-return refuse(validate33, instancePath+path74 + i1, 106);
+if(!pattern89.test(data11)){
+return refuse(validate33, instancePath+path75 + i1, 106);
 }
 }
 var valid6 = _errs30 === errors;
 if(valid6){
 const _errs31 = errors;
 if(isString(data11)){
-if(!pattern90.test(data11)){
-return refuse(validate33, instancePath+path74 + i1, 107);
+if(!pattern93.test(data11)){
+return refuse(validate33, instancePath+path75 + i1, 107);
 }
 }
 var valid6 = _errs31 === errors;
@@ -9373,11 +9807,11 @@ var valid6 = _errs31 === errors;
 if(errors === _errs28){
 if(isString(data11)){
 if(isLonger(data11, 4096)){
-return refuse(validate33, instancePath+path74 + i1, 34);
+return refuse(validate33, instancePath+path75 + i1, 34);
 }
 }
 else {
-return refuse(validate33, instancePath+path74 + i1, 1);
+return refuse(validate33, instancePath+path75 + i1, 1);
 }
 }
 var valid5 = _errs28 === errors;
@@ -9388,7 +9822,7 @@ break;
 }
 }
 else {
-return refuse(validate33, instancePath+path73, 14);
+return refuse(validate33, instancePath+path74, 14);
 }
 }
 var valid0 = _errs26 === errors;
@@ -9398,7 +9832,7 @@ const _errs32 = errors;
 if(true){
 if(isArray(data12)){
 if(data12.length > 100){
-return refuse(validate33, instancePath+path189, 86);
+return refuse(validate33, instancePath+path203, 68);
 }
 else {
 var valid7 = true;
@@ -9408,16 +9842,16 @@ let data13 = data12[i2];
 const _errs34 = errors;
 const _errs36 = errors;
 if(isString(data13)){
-if(!pattern86.test(data13)){
-return refuse(validate33, instancePath+path190 + i2, 106);
+if(!pattern89.test(data13)){
+return refuse(validate33, instancePath+path204 + i2, 106);
 }
 }
 var valid8 = _errs36 === errors;
 if(valid8){
 const _errs37 = errors;
 if(isString(data13)){
-if(!pattern92.test(data13)){
-return refuse(validate33, instancePath+path190 + i2, 108);
+if(!pattern95.test(data13)){
+return refuse(validate33, instancePath+path204 + i2, 108);
 }
 }
 var valid8 = _errs37 === errors;
@@ -9425,11 +9859,11 @@ var valid8 = _errs37 === errors;
 if(errors === _errs34){
 if(isString(data13)){
 if(isLonger(data13, 4096)){
-return refuse(validate33, instancePath+path190 + i2, 34);
+return refuse(validate33, instancePath+path204 + i2, 34);
 }
 }
 else {
-return refuse(validate33, instancePath+path190 + i2, 1);
+return refuse(validate33, instancePath+path204 + i2, 1);
 }
 }
 var valid7 = _errs34 === errors;
@@ -9440,7 +9874,7 @@ break;
 }
 }
 else {
-return refuse(validate33, instancePath+path189, 14);
+return refuse(validate33, instancePath+path203, 14);
 }
 }
 var valid0 = _errs32 === errors;
@@ -9450,16 +9884,16 @@ let data14 = data.network;
 const _errs38 = errors;
 const _errs40 = errors;
 if(isString(data14)){
-if(!pattern86.test(data14)){
-return refuse(validate33, instancePath+path191, 106);
+if(!pattern89.test(data14)){
+return refuse(validate33, instancePath+path205, 106);
 }
 }
 var valid9 = _errs40 === errors;
 if(valid9){
 const _errs41 = errors;
 if(isString(data14)){
-if(!pattern94.test(data14)){
-return refuse(validate33, instancePath+path191, 109);
+if(!pattern97.test(data14)){
+return refuse(validate33, instancePath+path205, 109);
 }
 }
 var valid9 = _errs41 === errors;
@@ -9467,11 +9901,11 @@ var valid9 = _errs41 === errors;
 if(errors === _errs38){
 if(isString(data14)){
 if(isLonger(data14, 4096)){
-return refuse(validate33, instancePath+path191, 34);
+return refuse(validate33, instancePath+path205, 34);
 }
 }
 else {
-return refuse(validate33, instancePath+path191, 1);
+return refuse(validate33, instancePath+path205, 1);
 }
 }
 var valid0 = _errs38 === errors;
@@ -9485,16 +9919,16 @@ let data15 = data.user;
 const _errs42 = errors;
 const _errs44 = errors;
 if(isString(data15)){
-if(!pattern86.test(data15)){
-return refuse(validate33, instancePath+path154, 106);
+if(!pattern89.test(data15)){
+return refuse(validate33, instancePath+path168, 106);
 }
 }
 var valid10 = _errs44 === errors;
 if(valid10){
 const _errs45 = errors;
 if(isString(data15)){
-if(!pattern96.test(data15)){
-return refuse(validate33, instancePath+path154, 110);
+if(!pattern99.test(data15)){
+return refuse(validate33, instancePath+path168, 110);
 }
 }
 var valid10 = _errs45 === errors;
@@ -9502,11 +9936,11 @@ var valid10 = _errs45 === errors;
 if(errors === _errs42){
 if(isString(data15)){
 if(isLonger(data15, 4096)){
-return refuse(validate33, instancePath+path154, 34);
+return refuse(validate33, instancePath+path168, 34);
 }
 }
 else {
-return refuse(validate33, instancePath+path154, 1);
+return refuse(validate33, instancePath+path168, 1);
 }
 }
 var valid0 = _errs42 === errors;
@@ -9526,7 +9960,7 @@ const _errs48 = errors;
 if(true){
 if(isArray(data17)){
 if(data17.length > 100){
-return refuse(validate33, instancePath+path155, 86);
+return refuse(validate33, instancePath+path169, 68);
 }
 else {
 var valid11 = true;
@@ -9536,17 +9970,17 @@ let data18 = data17[i3];
 const _errs50 = errors;
 if(true){
 if(isString(data18)){
-if(!pattern86.test(data18)){
-return refuse(validate33, instancePath+path192 + i3, 106);
+if(!pattern89.test(data18)){
+return refuse(validate33, instancePath+path206 + i3, 106);
 }
 else {
 if(isLonger(data18, 4096)){
-return refuse(validate33, instancePath+path192 + i3, 34);
+return refuse(validate33, instancePath+path206 + i3, 34);
 }
 }
 }
 else {
-return refuse(validate33, instancePath+path192 + i3, 1);
+return refuse(validate33, instancePath+path206 + i3, 1);
 }
 }
 var valid11 = _errs50 === errors;
@@ -9557,7 +9991,7 @@ break;
 }
 }
 else {
-return refuse(validate33, instancePath+path155, 14);
+return refuse(validate33, instancePath+path169, 14);
 }
 }
 var valid0 = _errs48 === errors;
@@ -9567,7 +10001,7 @@ const _errs52 = errors;
 if(true){
 if(isArray(data19)){
 if(data19.length > 50){
-return refuse(validate33, instancePath+path193, 77);
+return refuse(validate33, instancePath+path207, 78);
 }
 else {
 var valid12 = true;
@@ -9577,16 +10011,16 @@ let data20 = data19[i4];
 const _errs54 = errors;
 const _errs56 = errors;
 if(isString(data20)){
-if(!pattern86.test(data20)){
-return refuse(validate33, instancePath+path194 + i4, 106);
+if(!pattern89.test(data20)){
+return refuse(validate33, instancePath+path208 + i4, 106);
 }
 }
 var valid13 = _errs56 === errors;
 if(valid13){
 const _errs57 = errors;
 if(isString(data20)){
-if(!pattern99.test(data20)){
-return refuse(validate33, instancePath+path194 + i4, 111);
+if(!pattern102.test(data20)){
+return refuse(validate33, instancePath+path208 + i4, 111);
 }
 }
 var valid13 = _errs57 === errors;
@@ -9594,11 +10028,11 @@ var valid13 = _errs57 === errors;
 if(errors === _errs54){
 if(isString(data20)){
 if(isLonger(data20, 4096)){
-return refuse(validate33, instancePath+path194 + i4, 34);
+return refuse(validate33, instancePath+path208 + i4, 34);
 }
 }
 else {
-return refuse(validate33, instancePath+path194 + i4, 1);
+return refuse(validate33, instancePath+path208 + i4, 1);
 }
 }
 var valid12 = _errs54 === errors;
@@ -9609,7 +10043,7 @@ break;
 }
 }
 else {
-return refuse(validate33, instancePath+path193, 14);
+return refuse(validate33, instancePath+path207, 14);
 }
 }
 var valid0 = _errs52 === errors;
@@ -9617,16 +10051,16 @@ if(valid0){
 let data21 = data.stopSeconds;
 const _errs58 = errors;
 if(!(isInteger(data21))){
-return refuse(validate33, instancePath+path195, 3);
+return refuse(validate33, instancePath+path209, 3);
 }
 if(errors === _errs58){
 if(isNumber(data21)){
 if(data21 > 86400 || isNaN(data21)){
-return refuse(validate33, instancePath+path195, 112);
+return refuse(validate33, instancePath+path209, 112);
 }
 else {
 if(data21 < 1 || isNaN(data21)){
-return refuse(validate33, instancePath+path195, 5);
+return refuse(validate33, instancePath+path209, 5);
 }
 }
 }
@@ -9658,8 +10092,8 @@ return errors === 0;
 
 export const params_cron = validate34;
 const schema44 = {};
-const pattern100 = new RegExp("^[A-Za-z0-9_-]+$", "u");
-const pattern102 = new RegExp("^[^\\n\\r]*$", "u");
+const pattern103 = new RegExp("^[A-Za-z0-9_-]+$", "u");
+const pattern105 = new RegExp("^[^\\n\\r]*$", "u");
 
 function validate34(data, {instancePath=""}={}){
 let vErrors = null;
@@ -9687,12 +10121,12 @@ let data0 = data.name;
 const _errs2 = errors;
 if(true){
 if(isString(data0)){
-if(!pattern100.test(data0)){
+if(!pattern103.test(data0)){
 return refuse(validate34, instancePath+path22, 113);
 }
 else {
 if(isLonger(data0, 100)){
-return refuse(validate34, instancePath+path22, 72);
+return refuse(validate34, instancePath+path22, 73);
 }
 }
 }
@@ -9712,11 +10146,11 @@ const _errs4 = errors;
 if(true){
 if(isString(data1)){
 if(isLonger(data1, 200)){
-return refuse(validate34, instancePath+path196, 25);
+return refuse(validate34, instancePath+path210, 25);
 }
 }
 else {
-return refuse(validate34, instancePath+path196, 1);
+return refuse(validate34, instancePath+path210, 1);
 }
 }
 var valid0 = _errs4 === errors;
@@ -9729,12 +10163,12 @@ let data2 = data.user;
 const _errs6 = errors;
 if(true){
 if(isString(data2)){
-if(!pattern64.test(data2)){
-return refuse(validate34, instancePath+path154, 91);
+if(!pattern67.test(data2)){
+return refuse(validate34, instancePath+path168, 91);
 }
 }
 else {
-return refuse(validate34, instancePath+path154, 1);
+return refuse(validate34, instancePath+path168, 1);
 }
 }
 var valid0 = _errs6 === errors;
@@ -9744,22 +10178,22 @@ let data3 = data.command;
 const _errs8 = errors;
 if(true){
 if(isString(data3)){
-if(!pattern102.test(data3)){
-return refuse(validate34, instancePath+path82, 114);
+if(!pattern105.test(data3)){
+return refuse(validate34, instancePath+path83, 114);
 }
 else {
 if(isLonger(data3, 5000)){
-return refuse(validate34, instancePath+path82, 95);
+return refuse(validate34, instancePath+path83, 95);
 }
 else {
 if(data3.length < 1){
-return refuse(validate34, instancePath+path82, 21);
+return refuse(validate34, instancePath+path83, 21);
 }
 }
 }
 }
 else {
-return refuse(validate34, instancePath+path82, 1);
+return refuse(validate34, instancePath+path83, 1);
 }
 }
 var valid0 = _errs8 === errors;
@@ -9777,19 +10211,19 @@ for(const key1 in data4){
 const _errs12 = errors;
 if(true){
 if(isString(key1)){
-if(!pattern77.test(key1)){
-vErrors = noted(vErrors, instancePath+path179, 102);
+if(!pattern80.test(key1)){
+vErrors = noted(vErrors, instancePath+path193, 102);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path179, 1);
+vErrors = noted(vErrors, instancePath+path193, 1);
 errors++;
 }
 }
 var valid1 = _errs12 === errors;
 if(!valid1){
-vErrors = noted(vErrors, instancePath+path179, 64);
+vErrors = noted(vErrors, instancePath+path193, 64);
 errors++;
 validate34.errors = vErrors;
 return false;
@@ -9802,17 +10236,17 @@ let data5 = data4[key2];
 const _errs15 = errors;
 if(true){
 if(isString(data5)){
-if(!pattern102.test(data5)){
-return refuse(validate34, instancePath+path180 + key2.replace(/[~/]/g, escaped), 114);
+if(!pattern105.test(data5)){
+return refuse(validate34, instancePath+path194 + key2.replace(/[~/]/g, escaped), 114);
 }
 else {
 if(isLonger(data5, 1000)){
-return refuse(validate34, instancePath+path180 + key2.replace(/[~/]/g, escaped), 115);
+return refuse(validate34, instancePath+path194 + key2.replace(/[~/]/g, escaped), 115);
 }
 }
 }
 else {
-return refuse(validate34, instancePath+path180 + key2.replace(/[~/]/g, escaped), 1);
+return refuse(validate34, instancePath+path194 + key2.replace(/[~/]/g, escaped), 1);
 }
 }
 var valid2 = _errs15 === errors;
@@ -9823,7 +10257,7 @@ break;
 }
 }
 else {
-return refuse(validate34, instancePath+path179, 18);
+return refuse(validate34, instancePath+path193, 18);
 }
 }
 var valid0 = _errs10 === errors;
@@ -9870,17 +10304,17 @@ if(data.path !== undefined){
 let data0 = data.path;
 if(true){
 if(isString(data0)){
-if(!pattern43.test(data0)){
-return refuse(validate35, instancePath+path64, 70);
+if(!pattern46.test(data0)){
+return refuse(validate35, instancePath+path65, 71);
 }
 else {
 if(isLonger(data0, 4096)){
-return refuse(validate35, instancePath+path64, 34);
+return refuse(validate35, instancePath+path65, 34);
 }
 }
 }
 else {
-return refuse(validate35, instancePath+path64, 1);
+return refuse(validate35, instancePath+path65, 1);
 }
 }
 }
@@ -9891,12 +10325,12 @@ if(data.owner !== undefined){
 let data1 = data.owner;
 if(true){
 if(isString(data1)){
-if(!pattern60.test(data1)){
-return refuse(validate35, instancePath+path144, 87);
+if(!pattern63.test(data1)){
+return refuse(validate35, instancePath+path158, 87);
 }
 }
 else {
-return refuse(validate35, instancePath+path144, 1);
+return refuse(validate35, instancePath+path158, 1);
 }
 }
 }
@@ -9907,12 +10341,12 @@ if(data.group !== undefined){
 let data2 = data.group;
 if(true){
 if(isString(data2)){
-if(!pattern60.test(data2)){
-return refuse(validate35, instancePath+path71, 87);
+if(!pattern63.test(data2)){
+return refuse(validate35, instancePath+path72, 87);
 }
 }
 else {
-return refuse(validate35, instancePath+path71, 1);
+return refuse(validate35, instancePath+path72, 1);
 }
 }
 }
@@ -9922,16 +10356,16 @@ if(true){
 if(data.mode !== undefined){
 let data3 = data.mode;
 if(!(isInteger(data3))){
-return refuse(validate35, instancePath+path139, 3);
+return refuse(validate35, instancePath+path153, 3);
 }
 if(true){
 if(isNumber(data3)){
 if(data3 > 4095 || isNaN(data3)){
-return refuse(validate35, instancePath+path139, 83);
+return refuse(validate35, instancePath+path153, 84);
 }
 else {
 if(data3 < 0 || isNaN(data3)){
-return refuse(validate35, instancePath+path139, 7);
+return refuse(validate35, instancePath+path153, 7);
 }
 }
 }
@@ -9964,7 +10398,7 @@ return errors === 0;
 
 export const params_dnfModule = validate36;
 const schema46 = {};
-const pattern108 = new RegExp("^[A-Za-z0-9][\\w.+-]{0,63}$", "u");
+const pattern111 = new RegExp("^[A-Za-z0-9][\\w.+-]{0,63}$", "u");
 
 function validate36(data, {instancePath=""}={}){
 let vErrors = null;
@@ -9989,7 +10423,7 @@ let data0 = data.name;
 const _errs2 = errors;
 if(true){
 if(isString(data0)){
-if(!pattern108.test(data0)){
+if(!pattern111.test(data0)){
 return refuse(validate36, instancePath+path22, 116);
 }
 }
@@ -10011,13 +10445,13 @@ let valid1 = false;
 const _errs6 = errors;
 if(true){
 if(isString(data1)){
-if(!pattern108.test(data1)){
-vErrors = noted(vErrors, instancePath+path88, 116);
+if(!pattern111.test(data1)){
+vErrors = noted(vErrors, instancePath+path89, 116);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path88, 1);
+vErrors = noted(vErrors, instancePath+path89, 1);
 errors++;
 }
 }
@@ -10025,17 +10459,17 @@ var _valid0 = _errs6 === errors;
 valid1 = valid1 || _valid0;
 const _errs8 = errors;
 if(typeof data1 !== "boolean"){
-vErrors = noted(vErrors, instancePath+path88, 28);
+vErrors = noted(vErrors, instancePath+path89, 28);
 errors++;
 }
 if(false !== data1){
-vErrors = noted(vErrors, instancePath+path88, 2);
+vErrors = noted(vErrors, instancePath+path89, 2);
 errors++;
 }
 var _valid0 = _errs8 === errors;
 valid1 = valid1 || _valid0;
 if(!valid1){
-vErrors = noted(vErrors, instancePath+path88, 10);
+vErrors = noted(vErrors, instancePath+path89, 10);
 errors++;
 validate36.errors = vErrors;
 return false;
@@ -10070,8 +10504,8 @@ return errors === 0;
 
 export const params_dnfRepository = validate37;
 const schema47 = {"properties":{"name":0,"urls":0,"metalink":0,"mirrorlist":0,"key":0,"keyFile":0,"trusted":0,"signedMetadata":0,"priority":0,"moduleHotfixes":0}};
-const pattern110 = new RegExp("^[A-Za-z0-9][\\w.-]{0,63}$", "u");
-const pattern111 = new RegExp("^(https?:\\/\\/[^\\s/@,]+(\\/[^\\s,]*)?|file:\\/\\/\\/[^\\s,]*)$", "u");
+const pattern113 = new RegExp("^[A-Za-z0-9][\\w.-]{0,63}$", "u");
+const pattern114 = new RegExp("^(https?:\\/\\/[^\\s/@,]+(\\/[^\\s,]*)?|file:\\/\\/\\/[^\\s,]*)$", "u");
 
 function validate37(data, {instancePath=""}={}){
 let vErrors = null;
@@ -10103,7 +10537,7 @@ if(data.name !== undefined){
 let data0 = data.name;
 if(true){
 if(isString(data0)){
-if(!pattern110.test(data0)){
+if(!pattern113.test(data0)){
 return refuse(validate37, instancePath+path22, 117);
 }
 }
@@ -10120,11 +10554,11 @@ let data1 = data.urls;
 if(true){
 if(isArray(data1)){
 if(data1.length > 20){
-return refuse(validate37, instancePath+path197, 74);
+return refuse(validate37, instancePath+path211, 75);
 }
 else {
 if(data1.length < 1){
-return refuse(validate37, instancePath+path197, 41);
+return refuse(validate37, instancePath+path211, 41);
 }
 else {
 const len0 = data1.length;
@@ -10132,17 +10566,17 @@ for(let i0=0; i0<len0; i0++){
 let data2 = data1[i0];
 if(true){
 if(isString(data2)){
-if(!pattern111.test(data2)){
-return refuse(validate37, instancePath+path198 + i0, 118);
+if(!pattern114.test(data2)){
+return refuse(validate37, instancePath+path212 + i0, 118);
 }
 else {
 if(isLonger(data2, 1024)){
-return refuse(validate37, instancePath+path198 + i0, 39);
+return refuse(validate37, instancePath+path212 + i0, 39);
 }
 }
 }
 else {
-return refuse(validate37, instancePath+path198 + i0, 1);
+return refuse(validate37, instancePath+path212 + i0, 1);
 }
 }
 if(!true){
@@ -10153,7 +10587,7 @@ break;
 }
 }
 else {
-return refuse(validate37, instancePath+path197, 14);
+return refuse(validate37, instancePath+path211, 14);
 }
 }
 }
@@ -10164,17 +10598,17 @@ if(data.metalink !== undefined){
 let data3 = data.metalink;
 if(true){
 if(isString(data3)){
-if(!pattern111.test(data3)){
-return refuse(validate37, instancePath+path199, 118);
+if(!pattern114.test(data3)){
+return refuse(validate37, instancePath+path213, 118);
 }
 else {
 if(isLonger(data3, 1024)){
-return refuse(validate37, instancePath+path199, 39);
+return refuse(validate37, instancePath+path213, 39);
 }
 }
 }
 else {
-return refuse(validate37, instancePath+path199, 1);
+return refuse(validate37, instancePath+path213, 1);
 }
 }
 }
@@ -10185,17 +10619,17 @@ if(data.mirrorlist !== undefined){
 let data4 = data.mirrorlist;
 if(true){
 if(isString(data4)){
-if(!pattern111.test(data4)){
-return refuse(validate37, instancePath+path200, 118);
+if(!pattern114.test(data4)){
+return refuse(validate37, instancePath+path214, 118);
 }
 else {
 if(isLonger(data4, 1024)){
-return refuse(validate37, instancePath+path200, 39);
+return refuse(validate37, instancePath+path214, 39);
 }
 }
 }
 else {
-return refuse(validate37, instancePath+path200, 1);
+return refuse(validate37, instancePath+path214, 1);
 }
 }
 }
@@ -10206,17 +10640,17 @@ if(data.key !== undefined){
 let data5 = data.key;
 if(true){
 if(isString(data5)){
-if(!pattern51.test(data5)){
-return refuse(validate37, instancePath+path107, 78);
+if(!pattern54.test(data5)){
+return refuse(validate37, instancePath+path108, 79);
 }
 else {
 if(isLonger(data5, 200000)){
-return refuse(validate37, instancePath+path107, 79);
+return refuse(validate37, instancePath+path108, 80);
 }
 }
 }
 else {
-return refuse(validate37, instancePath+path107, 1);
+return refuse(validate37, instancePath+path108, 1);
 }
 }
 }
@@ -10227,17 +10661,17 @@ if(data.keyFile !== undefined){
 let data6 = data.keyFile;
 if(true){
 if(isString(data6)){
-if(!pattern43.test(data6)){
-return refuse(validate37, instancePath+path134, 70);
+if(!pattern46.test(data6)){
+return refuse(validate37, instancePath+path148, 71);
 }
 else {
 if(isLonger(data6, 4096)){
-return refuse(validate37, instancePath+path134, 34);
+return refuse(validate37, instancePath+path148, 34);
 }
 }
 }
 else {
-return refuse(validate37, instancePath+path134, 1);
+return refuse(validate37, instancePath+path148, 1);
 }
 }
 }
@@ -10247,10 +10681,10 @@ if(true){
 if(data.trusted !== undefined){
 let data7 = data.trusted;
 if(typeof data7 !== "boolean"){
-return refuse(validate37, instancePath+path135, 28);
+return refuse(validate37, instancePath+path149, 28);
 }
 if(true !== data7){
-return refuse(validate37, instancePath+path135, 2);
+return refuse(validate37, instancePath+path149, 2);
 }
 }
 else {
@@ -10262,16 +10696,16 @@ return refuse(validate37, instancePath+"/signedMetadata", 28);
 if(true){
 let data9 = data.priority;
 if(!(isInteger(data9))){
-return refuse(validate37, instancePath+path201, 3);
+return refuse(validate37, instancePath+path215, 3);
 }
 if(true){
 if(isNumber(data9)){
 if(data9 > 99 || isNaN(data9)){
-return refuse(validate37, instancePath+path201, 119);
+return refuse(validate37, instancePath+path215, 119);
 }
 else {
 if(data9 < 1 || isNaN(data9)){
-return refuse(validate37, instancePath+path201, 5);
+return refuse(validate37, instancePath+path215, 5);
 }
 }
 }
@@ -10302,9 +10736,9 @@ return errors === 0;
 
 export const params_dnsRecord = validate38;
 const schema48 = {};
-const pattern116 = new RegExp("^(\\*\\.)?[a-z0-9_]([a-z0-9_-]{0,61}[a-z0-9_])?(\\.[a-z0-9_]([a-z0-9_-]{0,61}[a-z0-9_])?)+$", "u");
-const pattern117 = new RegExp("^[^\\p{Cc}]*$", "u");
-const pattern118 = new RegExp("^[A-Za-z0-9:][A-Za-z0-9:.-]*$", "u");
+const pattern119 = new RegExp("^(\\*\\.)?[a-z0-9_]([a-z0-9_-]{0,61}[a-z0-9_])?(\\.[a-z0-9_]([a-z0-9_-]{0,61}[a-z0-9_])?)+$", "u");
+const pattern120 = new RegExp("^[^\\p{Cc}]*$", "u");
+const pattern121 = new RegExp("^[A-Za-z0-9:][A-Za-z0-9:.-]*$", "u");
 
 function validate38(data, {instancePath=""}={}){
 let vErrors = null;
@@ -10336,7 +10770,7 @@ if(data.name !== undefined){
 let data0 = data.name;
 if(true){
 if(isString(data0)){
-if(!pattern116.test(data0)){
+if(!pattern119.test(data0)){
 return refuse(validate38, instancePath+path22, 120);
 }
 else {
@@ -10366,11 +10800,11 @@ let data2 = data.values;
 if(true){
 if(isArray(data2)){
 if(data2.length > 100){
-return refuse(validate38, instancePath+path202, 86);
+return refuse(validate38, instancePath+path216, 68);
 }
 else {
 if(data2.length < 1){
-return refuse(validate38, instancePath+path202, 41);
+return refuse(validate38, instancePath+path216, 41);
 }
 else {
 const len0 = data2.length;
@@ -10378,22 +10812,22 @@ for(let i0=0; i0<len0; i0++){
 let data3 = data2[i0];
 if(true){
 if(isString(data3)){
-if(!pattern117.test(data3)){
-return refuse(validate38, instancePath+path203 + i0, 121);
+if(!pattern120.test(data3)){
+return refuse(validate38, instancePath+path217 + i0, 121);
 }
 else {
 if(isLonger(data3, 4000)){
-return refuse(validate38, instancePath+path203 + i0, 122);
+return refuse(validate38, instancePath+path217 + i0, 122);
 }
 else {
 if(data3.length < 1){
-return refuse(validate38, instancePath+path203 + i0, 21);
+return refuse(validate38, instancePath+path217 + i0, 21);
 }
 }
 }
 }
 else {
-return refuse(validate38, instancePath+path203 + i0, 1);
+return refuse(validate38, instancePath+path217 + i0, 1);
 }
 }
 if(!true){
@@ -10404,7 +10838,7 @@ break;
 }
 }
 else {
-return refuse(validate38, instancePath+path202, 14);
+return refuse(validate38, instancePath+path216, 14);
 }
 }
 }
@@ -10413,16 +10847,16 @@ else {
 if(true){
 let data4 = data.ttl;
 if(!(isInteger(data4))){
-return refuse(validate38, instancePath+path204, 3);
+return refuse(validate38, instancePath+path218, 3);
 }
 if(true){
 if(isNumber(data4)){
 if(data4 > 2147483647 || isNaN(data4)){
-return refuse(validate38, instancePath+path204, 123);
+return refuse(validate38, instancePath+path218, 123);
 }
 else {
 if(data4 < 0 || isNaN(data4)){
-return refuse(validate38, instancePath+path204, 7);
+return refuse(validate38, instancePath+path218, 7);
 }
 }
 }
@@ -10432,17 +10866,17 @@ if(data.server !== undefined){
 let data5 = data.server;
 if(true){
 if(isString(data5)){
-if(!pattern118.test(data5)){
-return refuse(validate38, instancePath+path205, 124);
+if(!pattern121.test(data5)){
+return refuse(validate38, instancePath+path219, 124);
 }
 else {
 if(isLonger(data5, 253)){
-return refuse(validate38, instancePath+path205, 53);
+return refuse(validate38, instancePath+path219, 53);
 }
 }
 }
 else {
-return refuse(validate38, instancePath+path205, 1);
+return refuse(validate38, instancePath+path219, 1);
 }
 }
 }
@@ -10451,16 +10885,16 @@ else {
 if(true){
 let data6 = data.port;
 if(!(isInteger(data6))){
-return refuse(validate38, instancePath+path59, 3);
+return refuse(validate38, instancePath+path60, 3);
 }
 if(true){
 if(isNumber(data6)){
 if(data6 > 65535 || isNaN(data6)){
-return refuse(validate38, instancePath+path59, 43);
+return refuse(validate38, instancePath+path60, 43);
 }
 else {
 if(data6 < 1 || isNaN(data6)){
-return refuse(validate38, instancePath+path59, 5);
+return refuse(validate38, instancePath+path60, 5);
 }
 }
 }
@@ -10470,17 +10904,17 @@ if(data.keyFile !== undefined){
 let data7 = data.keyFile;
 if(true){
 if(isString(data7)){
-if(!pattern43.test(data7)){
-return refuse(validate38, instancePath+path134, 70);
+if(!pattern46.test(data7)){
+return refuse(validate38, instancePath+path148, 71);
 }
 else {
 if(isLonger(data7, 4096)){
-return refuse(validate38, instancePath+path134, 34);
+return refuse(validate38, instancePath+path148, 34);
 }
 }
 }
 else {
-return refuse(validate38, instancePath+path134, 1);
+return refuse(validate38, instancePath+path148, 1);
 }
 }
 }
@@ -10505,7 +10939,7 @@ return errors === 0;
 
 export const params_exclusive = validate39;
 const schema49 = {};
-const pattern121 = new RegExp("^[^/](.*[^/])?$", "u");
+const pattern124 = new RegExp("^[^/](.*[^/])?$", "u");
 
 function validate39(data, {instancePath=""}={}){
 let vErrors = null;
@@ -10531,17 +10965,17 @@ if(data.path !== undefined){
 let data0 = data.path;
 if(true){
 if(isString(data0)){
-if(!pattern43.test(data0)){
-return refuse(validate39, instancePath+path64, 70);
+if(!pattern46.test(data0)){
+return refuse(validate39, instancePath+path65, 71);
 }
 else {
 if(isLonger(data0, 4096)){
-return refuse(validate39, instancePath+path64, 34);
+return refuse(validate39, instancePath+path65, 34);
 }
 }
 }
 else {
-return refuse(validate39, instancePath+path64, 1);
+return refuse(validate39, instancePath+path65, 1);
 }
 }
 }
@@ -10552,7 +10986,7 @@ let data1 = data.except;
 if(true){
 if(isArray(data1)){
 if(data1.length > 1000){
-return refuse(validate39, instancePath+path206, 30);
+return refuse(validate39, instancePath+path220, 30);
 }
 else {
 const len0 = data1.length;
@@ -10560,22 +10994,22 @@ for(let i0=0; i0<len0; i0++){
 let data2 = data1[i0];
 if(true){
 if(isString(data2)){
-if(!pattern121.test(data2)){
-return refuse(validate39, instancePath+path207 + i0, 125);
+if(!pattern124.test(data2)){
+return refuse(validate39, instancePath+path221 + i0, 125);
 }
 else {
 if(isLonger(data2, 4096)){
-return refuse(validate39, instancePath+path207 + i0, 34);
+return refuse(validate39, instancePath+path221 + i0, 34);
 }
 else {
 if(data2.length < 1){
-return refuse(validate39, instancePath+path207 + i0, 21);
+return refuse(validate39, instancePath+path221 + i0, 21);
 }
 }
 }
 }
 else {
-return refuse(validate39, instancePath+path207 + i0, 1);
+return refuse(validate39, instancePath+path221 + i0, 1);
 }
 }
 if(!true){
@@ -10585,7 +11019,7 @@ break;
 }
 }
 else {
-return refuse(validate39, instancePath+path206, 14);
+return refuse(validate39, instancePath+path220, 14);
 }
 }
 }
@@ -10602,9 +11036,9 @@ return errors === 0;
 
 export const params_file = validate40;
 const schema50 = {"properties":{"path":0,"content":0,"encoding":0,"seed":0,"keys":0,"absentKeys":0,"format":0,"lines":0,"blocks":0,"marks":0,"comment":0,"owner":0,"group":0,"mode":0,"keepOwnership":0,"replacesLink":0,"validate":0}};
-const pattern123 = new RegExp("^[^\\s#]\\S*( \\S+)*$", "u");
-const pattern126 = new RegExp("^[A-Za-z0-9][A-Za-z0-9._:/-]*( [A-Za-z0-9._:/-]+)*$", "u");
-const pattern127 = new RegExp("^[^\\s\\w]+$", "u");
+const pattern126 = new RegExp("^[^\\s#]\\S*( \\S+)*$", "u");
+const pattern129 = new RegExp("^[A-Za-z0-9][A-Za-z0-9._:/-]*( [A-Za-z0-9._:/-]+)*$", "u");
+const pattern130 = new RegExp("^[^\\s\\w]+$", "u");
 
 function validate40(data, {instancePath=""}={}){
 let vErrors = null;
@@ -10632,17 +11066,17 @@ let data0 = data.path;
 const _errs2 = errors;
 if(true){
 if(isString(data0)){
-if(!pattern43.test(data0)){
-return refuse(validate40, instancePath+path64, 70);
+if(!pattern46.test(data0)){
+return refuse(validate40, instancePath+path65, 71);
 }
 else {
 if(isLonger(data0, 4096)){
-return refuse(validate40, instancePath+path64, 34);
+return refuse(validate40, instancePath+path65, 34);
 }
 }
 }
 else {
-return refuse(validate40, instancePath+path64, 1);
+return refuse(validate40, instancePath+path65, 1);
 }
 }
 var valid0 = _errs2 === errors;
@@ -10673,10 +11107,10 @@ if(valid0){
 let data2 = data.encoding;
 const _errs6 = errors;
 if(!isString(data2)){
-return refuse(validate40, instancePath+path208, 1);
+return refuse(validate40, instancePath+path222, 1);
 }
 if(!((data2 === "utf8") || (data2 === "base64"))){
-return refuse(validate40, instancePath+path208, 49);
+return refuse(validate40, instancePath+path222, 49);
 }
 var valid0 = _errs6 === errors;
 if(valid0){
@@ -10686,11 +11120,11 @@ const _errs8 = errors;
 if(true){
 if(isString(data3)){
 if(isLonger(data3, 8000000)){
-return refuse(validate40, instancePath+path209, 126);
+return refuse(validate40, instancePath+path223, 126);
 }
 }
 else {
-return refuse(validate40, instancePath+path209, 1);
+return refuse(validate40, instancePath+path223, 1);
 }
 }
 var valid0 = _errs8 === errors;
@@ -10708,31 +11142,31 @@ for(const key1 in data4){
 const _errs12 = errors;
 if(true){
 if(isString(key1)){
-if(!pattern123.test(key1)){
-vErrors = noted(vErrors, instancePath+path210, 127);
+if(!pattern126.test(key1)){
+vErrors = noted(vErrors, instancePath+path224, 127);
 errors++;
 }
 else {
 if(isLonger(key1, 256)){
-vErrors = noted(vErrors, instancePath+path210, 50);
+vErrors = noted(vErrors, instancePath+path224, 50);
 errors++;
 }
 else {
 if(key1.length < 1){
-vErrors = noted(vErrors, instancePath+path210, 21);
+vErrors = noted(vErrors, instancePath+path224, 21);
 errors++;
 }
 }
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path210, 1);
+vErrors = noted(vErrors, instancePath+path224, 1);
 errors++;
 }
 }
 var valid1 = _errs12 === errors;
 if(!valid1){
-vErrors = noted(vErrors, instancePath+path210, 64);
+vErrors = noted(vErrors, instancePath+path224, 64);
 errors++;
 validate40.errors = vErrors;
 return false;
@@ -10747,28 +11181,28 @@ const _errs16 = errors;
 let valid3 = false;
 const _errs17 = errors;
 if(!isString(data5)){
-vErrors = noted(vErrors, instancePath+path211 + key2.replace(/[~/]/g, escaped), 1);
+vErrors = noted(vErrors, instancePath+path225 + key2.replace(/[~/]/g, escaped), 1);
 errors++;
 }
 var _valid0 = _errs17 === errors;
 valid3 = valid3 || _valid0;
 const _errs19 = errors;
 if(!(isNumber(data5))){
-vErrors = noted(vErrors, instancePath+path211 + key2.replace(/[~/]/g, escaped), 17);
+vErrors = noted(vErrors, instancePath+path225 + key2.replace(/[~/]/g, escaped), 17);
 errors++;
 }
 var _valid0 = _errs19 === errors;
 valid3 = valid3 || _valid0;
 const _errs21 = errors;
 if(typeof data5 !== "boolean"){
-vErrors = noted(vErrors, instancePath+path211 + key2.replace(/[~/]/g, escaped), 28);
+vErrors = noted(vErrors, instancePath+path225 + key2.replace(/[~/]/g, escaped), 28);
 errors++;
 }
 var _valid0 = _errs21 === errors;
 valid3 = valid3 || _valid0;
 const _errs23 = errors;
 if(data5 !== null){
-vErrors = noted(vErrors, instancePath+path211 + key2.replace(/[~/]/g, escaped), 9);
+vErrors = noted(vErrors, instancePath+path225 + key2.replace(/[~/]/g, escaped), 9);
 errors++;
 }
 var _valid0 = _errs23 === errors;
@@ -10776,7 +11210,7 @@ valid3 = valid3 || _valid0;
 const _errs25 = errors;
 if(true){
 if(!(isArray(data5))){
-vErrors = noted(vErrors, instancePath+path211 + key2.replace(/[~/]/g, escaped), 14);
+vErrors = noted(vErrors, instancePath+path225 + key2.replace(/[~/]/g, escaped), 14);
 errors++;
 }
 }
@@ -10788,26 +11222,26 @@ if(isTable(data5)){
 for(const key3 in data5){
 const _errs29 = errors;
 if(!isString(key3)){
-vErrors = noted(vErrors, instancePath+path211 + key2.replace(/[~/]/g, escaped), 1);
+vErrors = noted(vErrors, instancePath+path225 + key2.replace(/[~/]/g, escaped), 1);
 errors++;
 }
 var valid4 = _errs29 === errors;
 if(!valid4){
-vErrors = noted(vErrors, instancePath+path211 + key2.replace(/[~/]/g, escaped), 64);
+vErrors = noted(vErrors, instancePath+path225 + key2.replace(/[~/]/g, escaped), 64);
 errors++;
 break;
 }
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path211 + key2.replace(/[~/]/g, escaped), 18);
+vErrors = noted(vErrors, instancePath+path225 + key2.replace(/[~/]/g, escaped), 18);
 errors++;
 }
 }
 var _valid0 = _errs27 === errors;
 valid3 = valid3 || _valid0;
 if(!valid3){
-vErrors = noted(vErrors, instancePath+path211 + key2.replace(/[~/]/g, escaped), 10);
+vErrors = noted(vErrors, instancePath+path225 + key2.replace(/[~/]/g, escaped), 10);
 errors++;
 validate40.errors = vErrors;
 return false;
@@ -10831,7 +11265,7 @@ break;
 }
 }
 else {
-return refuse(validate40, instancePath+path210, 18);
+return refuse(validate40, instancePath+path224, 18);
 }
 }
 var valid0 = _errs10 === errors;
@@ -10846,7 +11280,7 @@ const _errs32 = errors;
 if(true){
 if(isArray(data6)){
 if(data6.length > 1000){
-return refuse(validate40, instancePath+path212, 30);
+return refuse(validate40, instancePath+path226, 30);
 }
 else {
 var valid5 = true;
@@ -10856,22 +11290,22 @@ let data7 = data6[i0];
 const _errs34 = errors;
 if(true){
 if(isString(data7)){
-if(!pattern123.test(data7)){
-return refuse(validate40, instancePath+path213 + i0, 127);
+if(!pattern126.test(data7)){
+return refuse(validate40, instancePath+path227 + i0, 127);
 }
 else {
 if(isLonger(data7, 256)){
-return refuse(validate40, instancePath+path213 + i0, 50);
+return refuse(validate40, instancePath+path227 + i0, 50);
 }
 else {
 if(data7.length < 1){
-return refuse(validate40, instancePath+path213 + i0, 21);
+return refuse(validate40, instancePath+path227 + i0, 21);
 }
 }
 }
 }
 else {
-return refuse(validate40, instancePath+path213 + i0, 1);
+return refuse(validate40, instancePath+path227 + i0, 1);
 }
 }
 var valid5 = _errs34 === errors;
@@ -10882,7 +11316,7 @@ break;
 }
 }
 else {
-return refuse(validate40, instancePath+path212, 14);
+return refuse(validate40, instancePath+path226, 14);
 }
 }
 var valid0 = _errs32 === errors;
@@ -10895,10 +11329,10 @@ if(data.format !== undefined){
 let data8 = data.format;
 const _errs36 = errors;
 if(!isString(data8)){
-return refuse(validate40, instancePath+path138, 1);
+return refuse(validate40, instancePath+path152, 1);
 }
 if(!((((((data8 === "redis") || (data8 === "equals")) || (data8 === "space")) || (data8 === "ini")) || (data8 === "yaml")) || (data8 === "json"))){
-return refuse(validate40, instancePath+path138, 49);
+return refuse(validate40, instancePath+path152, 49);
 }
 var valid0 = _errs36 === errors;
 }
@@ -10912,7 +11346,7 @@ const _errs38 = errors;
 if(true){
 if(isArray(data9)){
 if(data9.length > 1000){
-return refuse(validate40, instancePath+path78, 30);
+return refuse(validate40, instancePath+path79, 30);
 }
 else {
 var valid6 = true;
@@ -10925,7 +11359,7 @@ if(isTable(data10)){
 const _errs42 = errors;
 for(const key4 in data10){
 if(!((((((key4 === "line") || (key4 === "match")) || (key4 === "absent")) || (key4 === "after")) || (key4 === "before")) || (key4 === "last"))){
-return refuse(validate40, instancePath+path214 + i1, 0);
+return refuse(validate40, instancePath+path228 + i1, 0);
 break;
 }
 }
@@ -10935,17 +11369,17 @@ let data11 = data10.line;
 const _errs43 = errors;
 if(true){
 if(isString(data11)){
-if(!pattern102.test(data11)){
-return refuse(validate40, instancePath+path214 + i1+path215, 114);
+if(!pattern105.test(data11)){
+return refuse(validate40, instancePath+path228 + i1+path229, 114);
 }
 else {
 if(isLonger(data11, 10000)){
-return refuse(validate40, instancePath+path214 + i1+path215, 128);
+return refuse(validate40, instancePath+path228 + i1+path229, 128);
 }
 }
 }
 else {
-return refuse(validate40, instancePath+path214 + i1+path215, 1);
+return refuse(validate40, instancePath+path228 + i1+path229, 1);
 }
 }
 var valid7 = _errs43 === errors;
@@ -10960,16 +11394,16 @@ const _errs45 = errors;
 if(true){
 if(isString(data12)){
 if(isLonger(data12, 1000)){
-return refuse(validate40, instancePath+path214 + i1+path216, 115);
+return refuse(validate40, instancePath+path228 + i1+path230, 115);
 }
 else {
 if(data12.length < 1){
-return refuse(validate40, instancePath+path214 + i1+path216, 21);
+return refuse(validate40, instancePath+path228 + i1+path230, 21);
 }
 }
 }
 else {
-return refuse(validate40, instancePath+path214 + i1+path216, 1);
+return refuse(validate40, instancePath+path228 + i1+path230, 1);
 }
 }
 var valid7 = _errs45 === errors;
@@ -10981,7 +11415,7 @@ if(valid7){
 if(data10.absent !== undefined){
 const _errs47 = errors;
 if(typeof data10.absent !== "boolean"){
-return refuse(validate40, instancePath+path214 + i1+path32, 28);
+return refuse(validate40, instancePath+path228 + i1+path32, 28);
 }
 var valid7 = _errs47 === errors;
 }
@@ -10995,16 +11429,16 @@ const _errs49 = errors;
 if(true){
 if(isString(data14)){
 if(isLonger(data14, 1000)){
-return refuse(validate40, instancePath+path214 + i1+path193, 115);
+return refuse(validate40, instancePath+path228 + i1+path207, 115);
 }
 else {
 if(data14.length < 1){
-return refuse(validate40, instancePath+path214 + i1+path193, 21);
+return refuse(validate40, instancePath+path228 + i1+path207, 21);
 }
 }
 }
 else {
-return refuse(validate40, instancePath+path214 + i1+path193, 1);
+return refuse(validate40, instancePath+path228 + i1+path207, 1);
 }
 }
 var valid7 = _errs49 === errors;
@@ -11019,16 +11453,16 @@ const _errs51 = errors;
 if(true){
 if(isString(data15)){
 if(isLonger(data15, 1000)){
-return refuse(validate40, instancePath+path214 + i1+path217, 115);
+return refuse(validate40, instancePath+path228 + i1+path231, 115);
 }
 else {
 if(data15.length < 1){
-return refuse(validate40, instancePath+path214 + i1+path217, 21);
+return refuse(validate40, instancePath+path228 + i1+path231, 21);
 }
 }
 }
 else {
-return refuse(validate40, instancePath+path214 + i1+path217, 1);
+return refuse(validate40, instancePath+path228 + i1+path231, 1);
 }
 }
 var valid7 = _errs51 === errors;
@@ -11040,7 +11474,7 @@ if(valid7){
 if(data10.last !== undefined){
 const _errs53 = errors;
 if(typeof data10.last !== "boolean"){
-return refuse(validate40, instancePath+path214 + i1+path91, 28);
+return refuse(validate40, instancePath+path228 + i1+path92, 28);
 }
 var valid7 = _errs53 === errors;
 }
@@ -11055,7 +11489,7 @@ var valid7 = true;
 }
 }
 else {
-return refuse(validate40, instancePath+path214 + i1, 18);
+return refuse(validate40, instancePath+path228 + i1, 18);
 }
 }
 var valid6 = _errs40 === errors;
@@ -11066,7 +11500,7 @@ break;
 }
 }
 else {
-return refuse(validate40, instancePath+path78, 14);
+return refuse(validate40, instancePath+path79, 14);
 }
 }
 var valid0 = _errs38 === errors;
@@ -11084,25 +11518,25 @@ for(const key5 in data17){
 const _errs57 = errors;
 if(true){
 if(isString(key5)){
-if(!pattern126.test(key5)){
-vErrors = noted(vErrors, instancePath+path218, 129);
+if(!pattern129.test(key5)){
+vErrors = noted(vErrors, instancePath+path232, 129);
 errors++;
 }
 else {
 if(isLonger(key5, 100)){
-vErrors = noted(vErrors, instancePath+path218, 72);
+vErrors = noted(vErrors, instancePath+path232, 73);
 errors++;
 }
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path218, 1);
+vErrors = noted(vErrors, instancePath+path232, 1);
 errors++;
 }
 }
 var valid8 = _errs57 === errors;
 if(!valid8){
-vErrors = noted(vErrors, instancePath+path218, 64);
+vErrors = noted(vErrors, instancePath+path232, 64);
 errors++;
 validate40.errors = vErrors;
 return false;
@@ -11116,11 +11550,11 @@ const _errs60 = errors;
 if(true){
 if(isString(data18)){
 if(isLonger(data18, 1000000)){
-return refuse(validate40, instancePath+path219 + key6.replace(/[~/]/g, escaped), 130);
+return refuse(validate40, instancePath+path233 + key6.replace(/[~/]/g, escaped), 130);
 }
 }
 else {
-return refuse(validate40, instancePath+path219 + key6.replace(/[~/]/g, escaped), 1);
+return refuse(validate40, instancePath+path233 + key6.replace(/[~/]/g, escaped), 1);
 }
 }
 var valid9 = _errs60 === errors;
@@ -11131,7 +11565,7 @@ break;
 }
 }
 else {
-return refuse(validate40, instancePath+path218, 18);
+return refuse(validate40, instancePath+path232, 18);
 }
 }
 var valid0 = _errs55 === errors;
@@ -11144,10 +11578,10 @@ if(data.marks !== undefined){
 let data19 = data.marks;
 const _errs62 = errors;
 if(!isString(data19)){
-return refuse(validate40, instancePath+path220, 1);
+return refuse(validate40, instancePath+path234, 1);
 }
 if(!((data19 === "rolecall") || (data19 === "plain"))){
-return refuse(validate40, instancePath+path220, 49);
+return refuse(validate40, instancePath+path234, 49);
 }
 var valid0 = _errs62 === errors;
 }
@@ -11160,17 +11594,17 @@ let data20 = data.comment;
 const _errs64 = errors;
 if(true){
 if(isString(data20)){
-if(!pattern127.test(data20)){
-return refuse(validate40, instancePath+path221, 131);
+if(!pattern130.test(data20)){
+return refuse(validate40, instancePath+path235, 131);
 }
 else {
 if(isLonger(data20, 10)){
-return refuse(validate40, instancePath+path221, 132);
+return refuse(validate40, instancePath+path235, 132);
 }
 }
 }
 else {
-return refuse(validate40, instancePath+path221, 1);
+return refuse(validate40, instancePath+path235, 1);
 }
 }
 var valid0 = _errs64 === errors;
@@ -11184,12 +11618,12 @@ let data21 = data.owner;
 const _errs66 = errors;
 if(true){
 if(isString(data21)){
-if(!pattern60.test(data21)){
-return refuse(validate40, instancePath+path144, 87);
+if(!pattern63.test(data21)){
+return refuse(validate40, instancePath+path158, 87);
 }
 }
 else {
-return refuse(validate40, instancePath+path144, 1);
+return refuse(validate40, instancePath+path158, 1);
 }
 }
 var valid0 = _errs66 === errors;
@@ -11203,12 +11637,12 @@ let data22 = data.group;
 const _errs68 = errors;
 if(true){
 if(isString(data22)){
-if(!pattern60.test(data22)){
-return refuse(validate40, instancePath+path71, 87);
+if(!pattern63.test(data22)){
+return refuse(validate40, instancePath+path72, 87);
 }
 }
 else {
-return refuse(validate40, instancePath+path71, 1);
+return refuse(validate40, instancePath+path72, 1);
 }
 }
 var valid0 = _errs68 === errors;
@@ -11221,16 +11655,16 @@ if(data.mode !== undefined){
 let data23 = data.mode;
 const _errs70 = errors;
 if(!(isInteger(data23))){
-return refuse(validate40, instancePath+path139, 3);
+return refuse(validate40, instancePath+path153, 3);
 }
 if(errors === _errs70){
 if(isNumber(data23)){
 if(data23 > 4095 || isNaN(data23)){
-return refuse(validate40, instancePath+path139, 83);
+return refuse(validate40, instancePath+path153, 84);
 }
 else {
 if(data23 < 0 || isNaN(data23)){
-return refuse(validate40, instancePath+path139, 7);
+return refuse(validate40, instancePath+path153, 7);
 }
 }
 }
@@ -11269,11 +11703,11 @@ const _errs76 = errors;
 if(true){
 if(isArray(data26)){
 if(data26.length > 256){
-return refuse(validate40, instancePath+path222, 51);
+return refuse(validate40, instancePath+path236, 51);
 }
 else {
 if(data26.length < 1){
-return refuse(validate40, instancePath+path222, 41);
+return refuse(validate40, instancePath+path236, 41);
 }
 else {
 var valid10 = true;
@@ -11284,11 +11718,11 @@ const _errs78 = errors;
 if(true){
 if(isString(data27)){
 if(isLonger(data27, 65536)){
-return refuse(validate40, instancePath+path223 + i2, 27);
+return refuse(validate40, instancePath+path237 + i2, 27);
 }
 }
 else {
-return refuse(validate40, instancePath+path223 + i2, 1);
+return refuse(validate40, instancePath+path237 + i2, 1);
 }
 }
 var valid10 = _errs78 === errors;
@@ -11300,7 +11734,7 @@ break;
 }
 }
 else {
-return refuse(validate40, instancePath+path222, 14);
+return refuse(validate40, instancePath+path236, 14);
 }
 }
 var valid0 = _errs76 === errors;
@@ -11337,7 +11771,7 @@ return errors === 0;
 
 export const params_filesystem = validate41;
 const schema51 = {};
-const pattern131 = new RegExp("^[A-Za-z0-9_.-]{1,12}$", "u");
+const pattern134 = new RegExp("^[A-Za-z0-9_.-]{1,12}$", "u");
 
 function validate41(data, {instancePath=""}={}){
 let vErrors = null;
@@ -11360,17 +11794,17 @@ if(data.device !== undefined){
 let data0 = data.device;
 if(true){
 if(isString(data0)){
-if(!pattern43.test(data0)){
-return refuse(validate41, instancePath+path224, 70);
+if(!pattern46.test(data0)){
+return refuse(validate41, instancePath+path238, 71);
 }
 else {
 if(isLonger(data0, 4096)){
-return refuse(validate41, instancePath+path224, 34);
+return refuse(validate41, instancePath+path238, 34);
 }
 }
 }
 else {
-return refuse(validate41, instancePath+path224, 1);
+return refuse(validate41, instancePath+path238, 1);
 }
 }
 }
@@ -11393,12 +11827,12 @@ if(data.label !== undefined){
 let data2 = data.label;
 if(true){
 if(isString(data2)){
-if(!pattern131.test(data2)){
-return refuse(validate41, instancePath+path225, 133);
+if(!pattern134.test(data2)){
+return refuse(validate41, instancePath+path239, 133);
 }
 }
 else {
-return refuse(validate41, instancePath+path225, 1);
+return refuse(validate41, instancePath+path239, 1);
 }
 }
 }
@@ -11410,11 +11844,11 @@ let data3 = data.options;
 if(true){
 if(isArray(data3)){
 if(data3.length > 256){
-return refuse(validate41, instancePath+path155, 51);
+return refuse(validate41, instancePath+path169, 51);
 }
 else {
 if(data3.length < 1){
-return refuse(validate41, instancePath+path155, 41);
+return refuse(validate41, instancePath+path169, 41);
 }
 else {
 const len0 = data3.length;
@@ -11423,11 +11857,11 @@ let data4 = data3[i0];
 if(true){
 if(isString(data4)){
 if(isLonger(data4, 65536)){
-return refuse(validate41, instancePath+path192 + i0, 27);
+return refuse(validate41, instancePath+path206 + i0, 27);
 }
 }
 else {
-return refuse(validate41, instancePath+path192 + i0, 1);
+return refuse(validate41, instancePath+path206 + i0, 1);
 }
 }
 if(!true){
@@ -11438,7 +11872,7 @@ break;
 }
 }
 else {
-return refuse(validate41, instancePath+path155, 14);
+return refuse(validate41, instancePath+path169, 14);
 }
 }
 }
@@ -11469,10 +11903,10 @@ return errors === 0;
 
 export const params_firewall = validate42;
 const schema52 = {};
-const pattern132 = new RegExp("^[a-z][a-z0-9_]{0,30}$", "u");
-const pattern133 = new RegExp("^\\d{1,5}-\\d{1,5}$", "u");
-const pattern134 = new RegExp("^(\\d{1,3}(\\.\\d{1,3}){3}|[0-9a-fA-F:]*:[0-9a-fA-F:.]*)(\\/\\d{1,3})?$", "u");
-const pattern135 = new RegExp("^[\\w .,:()/-]+$", "u");
+const pattern135 = new RegExp("^[a-z][a-z0-9_]{0,30}$", "u");
+const pattern136 = new RegExp("^\\d{1,5}-\\d{1,5}$", "u");
+const pattern137 = new RegExp("^(\\d{1,3}(\\.\\d{1,3}){3}|[0-9a-fA-F:]*:[0-9a-fA-F:.]*)(\\/\\d{1,3})?$", "u");
+const pattern138 = new RegExp("^[\\w .,:()/-]+$", "u");
 
 function validate42(data, {instancePath=""}={}){
 let vErrors = null;
@@ -11515,7 +11949,7 @@ let data0 = data.name;
 const _errs2 = errors;
 if(true){
 if(isString(data0)){
-if(!pattern132.test(data0)){
+if(!pattern135.test(data0)){
 return refuse(validate42, instancePath+path22, 134);
 }
 }
@@ -11534,7 +11968,7 @@ const _errs4 = errors;
 if(true){
 if(isArray(data1)){
 if(data1.length > 1000){
-return refuse(validate42, instancePath+path226, 30);
+return refuse(validate42, instancePath+path240, 30);
 }
 else {
 var valid1 = true;
@@ -11553,7 +11987,7 @@ data2.action = "accept";
 const _errs8 = errors;
 for(const key1 in data2){
 if(!(((((key1 === "protocol") || (key1 === "ports")) || (key1 === "peers")) || (key1 === "action")) || (key1 === "comment"))){
-return refuse(validate42, instancePath+path227 + i0, 0);
+return refuse(validate42, instancePath+path241 + i0, 0);
 break;
 }
 }
@@ -11561,10 +11995,10 @@ if(_errs8 === errors){
 let data3 = data2.protocol;
 const _errs9 = errors;
 if(!isString(data3)){
-return refuse(validate42, instancePath+path227 + i0+path228, 1);
+return refuse(validate42, instancePath+path241 + i0+path242, 1);
 }
 if(!(((data3 === "tcp") || (data3 === "udp")) || (data3 === "any"))){
-return refuse(validate42, instancePath+path227 + i0+path228, 49);
+return refuse(validate42, instancePath+path241 + i0+path242, 49);
 }
 var valid2 = _errs9 === errors;
 if(valid2){
@@ -11574,11 +12008,11 @@ const _errs11 = errors;
 if(true){
 if(isArray(data4)){
 if(data4.length > 100){
-return refuse(validate42, instancePath+path227 + i0+path73, 86);
+return refuse(validate42, instancePath+path241 + i0+path74, 68);
 }
 else {
 if(data4.length < 1){
-return refuse(validate42, instancePath+path227 + i0+path73, 41);
+return refuse(validate42, instancePath+path241 + i0+path74, 41);
 }
 else {
 var valid3 = true;
@@ -11590,18 +12024,18 @@ const _errs14 = errors;
 let valid4 = false;
 const _errs15 = errors;
 if(!(isInteger(data5))){
-vErrors = noted(vErrors, instancePath+path227 + i0+path74 + i1, 3);
+vErrors = noted(vErrors, instancePath+path241 + i0+path75 + i1, 3);
 errors++;
 }
 if(errors === _errs15){
 if(isNumber(data5)){
 if(data5 > 65535 || isNaN(data5)){
-vErrors = noted(vErrors, instancePath+path227 + i0+path74 + i1, 43);
+vErrors = noted(vErrors, instancePath+path241 + i0+path75 + i1, 43);
 errors++;
 }
 else {
 if(data5 < 1 || isNaN(data5)){
-vErrors = noted(vErrors, instancePath+path227 + i0+path74 + i1, 5);
+vErrors = noted(vErrors, instancePath+path241 + i0+path75 + i1, 5);
 errors++;
 }
 }
@@ -11612,20 +12046,20 @@ valid4 = valid4 || _valid0;
 const _errs17 = errors;
 if(true){
 if(isString(data5)){
-if(!pattern133.test(data5)){
-vErrors = noted(vErrors, instancePath+path227 + i0+path74 + i1, 135);
+if(!pattern136.test(data5)){
+vErrors = noted(vErrors, instancePath+path241 + i0+path75 + i1, 135);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path227 + i0+path74 + i1, 1);
+vErrors = noted(vErrors, instancePath+path241 + i0+path75 + i1, 1);
 errors++;
 }
 }
 var _valid0 = _errs17 === errors;
 valid4 = valid4 || _valid0;
 if(!valid4){
-vErrors = noted(vErrors, instancePath+path227 + i0+path74 + i1, 10);
+vErrors = noted(vErrors, instancePath+path241 + i0+path75 + i1, 10);
 errors++;
 validate42.errors = vErrors;
 return false;
@@ -11650,7 +12084,7 @@ break;
 }
 }
 else {
-return refuse(validate42, instancePath+path227 + i0+path73, 14);
+return refuse(validate42, instancePath+path241 + i0+path74, 14);
 }
 }
 var valid2 = _errs11 === errors;
@@ -11665,11 +12099,11 @@ const _errs19 = errors;
 if(true){
 if(isArray(data6)){
 if(data6.length > 1000){
-return refuse(validate42, instancePath+path227 + i0+path229, 30);
+return refuse(validate42, instancePath+path241 + i0+path243, 30);
 }
 else {
 if(data6.length < 1){
-return refuse(validate42, instancePath+path227 + i0+path229, 41);
+return refuse(validate42, instancePath+path241 + i0+path243, 41);
 }
 else {
 var valid5 = true;
@@ -11679,12 +12113,12 @@ let data7 = data6[i2];
 const _errs21 = errors;
 if(true){
 if(isString(data7)){
-if(!pattern134.test(data7)){
-return refuse(validate42, instancePath+path227 + i0+path230 + i2, 136);
+if(!pattern137.test(data7)){
+return refuse(validate42, instancePath+path241 + i0+path244 + i2, 136);
 }
 }
 else {
-return refuse(validate42, instancePath+path227 + i0+path230 + i2, 1);
+return refuse(validate42, instancePath+path241 + i0+path244 + i2, 1);
 }
 }
 var valid5 = _errs21 === errors;
@@ -11696,7 +12130,7 @@ break;
 }
 }
 else {
-return refuse(validate42, instancePath+path227 + i0+path229, 14);
+return refuse(validate42, instancePath+path241 + i0+path243, 14);
 }
 }
 var valid2 = _errs19 === errors;
@@ -11708,10 +12142,10 @@ if(valid2){
 let data8 = data2.action;
 const _errs23 = errors;
 if(!isString(data8)){
-return refuse(validate42, instancePath+path227 + i0+path231, 1);
+return refuse(validate42, instancePath+path241 + i0+path245, 1);
 }
 if(!(((data8 === "accept") || (data8 === "drop")) || (data8 === "reject"))){
-return refuse(validate42, instancePath+path227 + i0+path231, 49);
+return refuse(validate42, instancePath+path241 + i0+path245, 49);
 }
 var valid2 = _errs23 === errors;
 if(valid2){
@@ -11720,17 +12154,17 @@ let data9 = data2.comment;
 const _errs25 = errors;
 if(true){
 if(isString(data9)){
-if(!pattern135.test(data9)){
-return refuse(validate42, instancePath+path227 + i0+path221, 137);
+if(!pattern138.test(data9)){
+return refuse(validate42, instancePath+path241 + i0+path235, 137);
 }
 else {
 if(isLonger(data9, 100)){
-return refuse(validate42, instancePath+path227 + i0+path221, 72);
+return refuse(validate42, instancePath+path241 + i0+path235, 73);
 }
 }
 }
 else {
-return refuse(validate42, instancePath+path227 + i0+path221, 1);
+return refuse(validate42, instancePath+path241 + i0+path235, 1);
 }
 }
 var valid2 = _errs25 === errors;
@@ -11745,7 +12179,7 @@ var valid2 = true;
 }
 }
 else {
-return refuse(validate42, instancePath+path227 + i0, 18);
+return refuse(validate42, instancePath+path241 + i0, 18);
 }
 }
 var valid1 = _errs6 === errors;
@@ -11756,7 +12190,7 @@ break;
 }
 }
 else {
-return refuse(validate42, instancePath+path226, 14);
+return refuse(validate42, instancePath+path240, 14);
 }
 }
 var valid0 = _errs4 === errors;
@@ -11766,7 +12200,7 @@ const _errs27 = errors;
 if(true){
 if(isArray(data10)){
 if(data10.length > 1000){
-return refuse(validate42, instancePath+path232, 30);
+return refuse(validate42, instancePath+path246, 30);
 }
 else {
 var valid6 = true;
@@ -11785,7 +12219,7 @@ data11.action = "accept";
 const _errs31 = errors;
 for(const key2 in data11){
 if(!((((((key2 === "protocol") || (key2 === "ports")) || (key2 === "peers")) || (key2 === "action")) || (key2 === "comment")) || (key2 === "user"))){
-return refuse(validate42, instancePath+path233 + i3, 0);
+return refuse(validate42, instancePath+path247 + i3, 0);
 break;
 }
 }
@@ -11793,10 +12227,10 @@ if(_errs31 === errors){
 let data12 = data11.protocol;
 const _errs32 = errors;
 if(!isString(data12)){
-return refuse(validate42, instancePath+path233 + i3+path228, 1);
+return refuse(validate42, instancePath+path247 + i3+path242, 1);
 }
 if(!(((data12 === "tcp") || (data12 === "udp")) || (data12 === "any"))){
-return refuse(validate42, instancePath+path233 + i3+path228, 49);
+return refuse(validate42, instancePath+path247 + i3+path242, 49);
 }
 var valid7 = _errs32 === errors;
 if(valid7){
@@ -11806,11 +12240,11 @@ const _errs34 = errors;
 if(true){
 if(isArray(data13)){
 if(data13.length > 100){
-return refuse(validate42, instancePath+path233 + i3+path73, 86);
+return refuse(validate42, instancePath+path247 + i3+path74, 68);
 }
 else {
 if(data13.length < 1){
-return refuse(validate42, instancePath+path233 + i3+path73, 41);
+return refuse(validate42, instancePath+path247 + i3+path74, 41);
 }
 else {
 var valid8 = true;
@@ -11822,18 +12256,18 @@ const _errs37 = errors;
 let valid9 = false;
 const _errs38 = errors;
 if(!(isInteger(data14))){
-vErrors = noted(vErrors, instancePath+path233 + i3+path74 + i4, 3);
+vErrors = noted(vErrors, instancePath+path247 + i3+path75 + i4, 3);
 errors++;
 }
 if(errors === _errs38){
 if(isNumber(data14)){
 if(data14 > 65535 || isNaN(data14)){
-vErrors = noted(vErrors, instancePath+path233 + i3+path74 + i4, 43);
+vErrors = noted(vErrors, instancePath+path247 + i3+path75 + i4, 43);
 errors++;
 }
 else {
 if(data14 < 1 || isNaN(data14)){
-vErrors = noted(vErrors, instancePath+path233 + i3+path74 + i4, 5);
+vErrors = noted(vErrors, instancePath+path247 + i3+path75 + i4, 5);
 errors++;
 }
 }
@@ -11844,20 +12278,20 @@ valid9 = valid9 || _valid1;
 const _errs40 = errors;
 if(true){
 if(isString(data14)){
-if(!pattern133.test(data14)){
-vErrors = noted(vErrors, instancePath+path233 + i3+path74 + i4, 135);
+if(!pattern136.test(data14)){
+vErrors = noted(vErrors, instancePath+path247 + i3+path75 + i4, 135);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path233 + i3+path74 + i4, 1);
+vErrors = noted(vErrors, instancePath+path247 + i3+path75 + i4, 1);
 errors++;
 }
 }
 var _valid1 = _errs40 === errors;
 valid9 = valid9 || _valid1;
 if(!valid9){
-vErrors = noted(vErrors, instancePath+path233 + i3+path74 + i4, 10);
+vErrors = noted(vErrors, instancePath+path247 + i3+path75 + i4, 10);
 errors++;
 validate42.errors = vErrors;
 return false;
@@ -11882,7 +12316,7 @@ break;
 }
 }
 else {
-return refuse(validate42, instancePath+path233 + i3+path73, 14);
+return refuse(validate42, instancePath+path247 + i3+path74, 14);
 }
 }
 var valid7 = _errs34 === errors;
@@ -11897,11 +12331,11 @@ const _errs42 = errors;
 if(true){
 if(isArray(data15)){
 if(data15.length > 1000){
-return refuse(validate42, instancePath+path233 + i3+path229, 30);
+return refuse(validate42, instancePath+path247 + i3+path243, 30);
 }
 else {
 if(data15.length < 1){
-return refuse(validate42, instancePath+path233 + i3+path229, 41);
+return refuse(validate42, instancePath+path247 + i3+path243, 41);
 }
 else {
 var valid10 = true;
@@ -11914,13 +12348,13 @@ let valid11 = false;
 const _errs46 = errors;
 if(true){
 if(isString(data16)){
-if(!pattern134.test(data16)){
-vErrors = noted(vErrors, instancePath+path233 + i3+path230 + i5, 136);
+if(!pattern137.test(data16)){
+vErrors = noted(vErrors, instancePath+path247 + i3+path244 + i5, 136);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path233 + i3+path230 + i5, 1);
+vErrors = noted(vErrors, instancePath+path247 + i3+path244 + i5, 1);
 errors++;
 }
 }
@@ -11928,17 +12362,17 @@ var _valid2 = _errs46 === errors;
 valid11 = valid11 || _valid2;
 const _errs48 = errors;
 if(!isString(data16)){
-vErrors = noted(vErrors, instancePath+path233 + i3+path230 + i5, 1);
+vErrors = noted(vErrors, instancePath+path247 + i3+path244 + i5, 1);
 errors++;
 }
 if("self" !== data16){
-vErrors = noted(vErrors, instancePath+path233 + i3+path230 + i5, 2);
+vErrors = noted(vErrors, instancePath+path247 + i3+path244 + i5, 2);
 errors++;
 }
 var _valid2 = _errs48 === errors;
 valid11 = valid11 || _valid2;
 if(!valid11){
-vErrors = noted(vErrors, instancePath+path233 + i3+path230 + i5, 10);
+vErrors = noted(vErrors, instancePath+path247 + i3+path244 + i5, 10);
 errors++;
 validate42.errors = vErrors;
 return false;
@@ -11963,7 +12397,7 @@ break;
 }
 }
 else {
-return refuse(validate42, instancePath+path233 + i3+path229, 14);
+return refuse(validate42, instancePath+path247 + i3+path243, 14);
 }
 }
 var valid7 = _errs42 === errors;
@@ -11975,10 +12409,10 @@ if(valid7){
 let data17 = data11.action;
 const _errs50 = errors;
 if(!isString(data17)){
-return refuse(validate42, instancePath+path233 + i3+path231, 1);
+return refuse(validate42, instancePath+path247 + i3+path245, 1);
 }
 if(!(((data17 === "accept") || (data17 === "drop")) || (data17 === "reject"))){
-return refuse(validate42, instancePath+path233 + i3+path231, 49);
+return refuse(validate42, instancePath+path247 + i3+path245, 49);
 }
 var valid7 = _errs50 === errors;
 if(valid7){
@@ -11987,17 +12421,17 @@ let data18 = data11.comment;
 const _errs52 = errors;
 if(true){
 if(isString(data18)){
-if(!pattern135.test(data18)){
-return refuse(validate42, instancePath+path233 + i3+path221, 137);
+if(!pattern138.test(data18)){
+return refuse(validate42, instancePath+path247 + i3+path235, 137);
 }
 else {
 if(isLonger(data18, 100)){
-return refuse(validate42, instancePath+path233 + i3+path221, 72);
+return refuse(validate42, instancePath+path247 + i3+path235, 73);
 }
 }
 }
 else {
-return refuse(validate42, instancePath+path233 + i3+path221, 1);
+return refuse(validate42, instancePath+path247 + i3+path235, 1);
 }
 }
 var valid7 = _errs52 === errors;
@@ -12011,12 +12445,12 @@ let data19 = data11.user;
 const _errs54 = errors;
 if(true){
 if(isString(data19)){
-if(!pattern60.test(data19)){
-return refuse(validate42, instancePath+path233 + i3+path154, 87);
+if(!pattern63.test(data19)){
+return refuse(validate42, instancePath+path247 + i3+path168, 87);
 }
 }
 else {
-return refuse(validate42, instancePath+path233 + i3+path154, 1);
+return refuse(validate42, instancePath+path247 + i3+path168, 1);
 }
 }
 var valid7 = _errs54 === errors;
@@ -12032,7 +12466,7 @@ var valid7 = true;
 }
 }
 else {
-return refuse(validate42, instancePath+path233 + i3, 18);
+return refuse(validate42, instancePath+path247 + i3, 18);
 }
 }
 var valid6 = _errs29 === errors;
@@ -12043,7 +12477,7 @@ break;
 }
 }
 else {
-return refuse(validate42, instancePath+path232, 14);
+return refuse(validate42, instancePath+path246, 14);
 }
 }
 var valid0 = _errs27 === errors;
@@ -12051,10 +12485,10 @@ if(valid0){
 let data20 = data.ingressPolicy;
 const _errs56 = errors;
 if(!isString(data20)){
-return refuse(validate42, instancePath+path234, 1);
+return refuse(validate42, instancePath+path248, 1);
 }
 if(!((data20 === "accept") || (data20 === "drop"))){
-return refuse(validate42, instancePath+path234, 49);
+return refuse(validate42, instancePath+path248, 49);
 }
 var valid0 = _errs56 === errors;
 if(valid0){
@@ -12062,10 +12496,10 @@ if(data.publishedPorts !== undefined){
 let data21 = data.publishedPorts;
 const _errs58 = errors;
 if(!isString(data21)){
-return refuse(validate42, instancePath+path235, 1);
+return refuse(validate42, instancePath+path249, 1);
 }
 if(!((data21 === "filter") || (data21 === "open"))){
-return refuse(validate42, instancePath+path235, 49);
+return refuse(validate42, instancePath+path249, 49);
 }
 var valid0 = _errs58 === errors;
 }
@@ -12076,10 +12510,10 @@ if(valid0){
 let data22 = data.egressPolicy;
 const _errs60 = errors;
 if(!isString(data22)){
-return refuse(validate42, instancePath+path236, 1);
+return refuse(validate42, instancePath+path250, 1);
 }
 if(!((data22 === "accept") || (data22 === "drop"))){
-return refuse(validate42, instancePath+path236, 49);
+return refuse(validate42, instancePath+path250, 49);
 }
 var valid0 = _errs60 === errors;
 if(valid0){
@@ -12092,16 +12526,16 @@ if(valid0){
 let data24 = data.undoAfterMs;
 const _errs64 = errors;
 if(!(isInteger(data24))){
-return refuse(validate42, instancePath+path237, 3);
+return refuse(validate42, instancePath+path251, 3);
 }
 if(errors === _errs64){
 if(isNumber(data24)){
 if(data24 > 600000 || isNaN(data24)){
-return refuse(validate42, instancePath+path237, 15);
+return refuse(validate42, instancePath+path251, 15);
 }
 else {
 if(data24 < 10000 || isNaN(data24)){
-return refuse(validate42, instancePath+path237, 138);
+return refuse(validate42, instancePath+path251, 138);
 }
 }
 }
@@ -12127,8 +12561,8 @@ return errors === 0;
 
 export const params_git = validate43;
 const schema53 = {};
-const pattern141 = new RegExp("^[^-\\s][^\\n\\r\\0]*$", "u");
-const pattern142 = new RegExp("^[\\w][\\w.+/@-]*$", "u");
+const pattern144 = new RegExp("^[^-\\s][^\\n\\r\\0]*$", "u");
+const pattern145 = new RegExp("^[\\w][\\w.+/@-]*$", "u");
 
 function validate43(data, {instancePath=""}={}){
 let vErrors = null;
@@ -12153,17 +12587,17 @@ let data0 = data.path;
 const _errs2 = errors;
 if(true){
 if(isString(data0)){
-if(!pattern43.test(data0)){
-return refuse(validate43, instancePath+path64, 70);
+if(!pattern46.test(data0)){
+return refuse(validate43, instancePath+path65, 71);
 }
 else {
 if(isLonger(data0, 4096)){
-return refuse(validate43, instancePath+path64, 34);
+return refuse(validate43, instancePath+path65, 34);
 }
 }
 }
 else {
-return refuse(validate43, instancePath+path64, 1);
+return refuse(validate43, instancePath+path65, 1);
 }
 }
 var valid0 = _errs2 === errors;
@@ -12177,17 +12611,17 @@ let data1 = data.repository;
 const _errs4 = errors;
 if(true){
 if(isString(data1)){
-if(!pattern141.test(data1)){
-return refuse(validate43, instancePath+path238, 139);
+if(!pattern144.test(data1)){
+return refuse(validate43, instancePath+path252, 139);
 }
 else {
 if(isLonger(data1, 2048)){
-return refuse(validate43, instancePath+path238, 47);
+return refuse(validate43, instancePath+path252, 47);
 }
 }
 }
 else {
-return refuse(validate43, instancePath+path238, 1);
+return refuse(validate43, instancePath+path252, 1);
 }
 }
 var valid0 = _errs4 === errors;
@@ -12201,17 +12635,17 @@ let data2 = data.ref;
 const _errs6 = errors;
 if(true){
 if(isString(data2)){
-if(!pattern142.test(data2)){
-return refuse(validate43, instancePath+path239, 140);
+if(!pattern145.test(data2)){
+return refuse(validate43, instancePath+path253, 140);
 }
 else {
 if(isLonger(data2, 255)){
-return refuse(validate43, instancePath+path239, 42);
+return refuse(validate43, instancePath+path253, 42);
 }
 }
 }
 else {
-return refuse(validate43, instancePath+path239, 1);
+return refuse(validate43, instancePath+path253, 1);
 }
 }
 var valid0 = _errs6 === errors;
@@ -12235,16 +12669,16 @@ if(data.depth !== undefined){
 let data4 = data.depth;
 const _errs10 = errors;
 if(!(isInteger(data4))){
-return refuse(validate43, instancePath+path240, 3);
+return refuse(validate43, instancePath+path254, 3);
 }
 if(errors === _errs10){
 if(isNumber(data4)){
 if(data4 > 9007199254740991 || isNaN(data4)){
-return refuse(validate43, instancePath+path240, 4);
+return refuse(validate43, instancePath+path254, 4);
 }
 else {
 if(data4 < 1 || isNaN(data4)){
-return refuse(validate43, instancePath+path240, 5);
+return refuse(validate43, instancePath+path254, 5);
 }
 }
 }
@@ -12260,12 +12694,12 @@ let data5 = data.user;
 const _errs12 = errors;
 if(true){
 if(isString(data5)){
-if(!pattern60.test(data5)){
-return refuse(validate43, instancePath+path154, 87);
+if(!pattern63.test(data5)){
+return refuse(validate43, instancePath+path168, 87);
 }
 }
 else {
-return refuse(validate43, instancePath+path154, 1);
+return refuse(validate43, instancePath+path168, 1);
 }
 }
 var valid0 = _errs12 === errors;
@@ -12283,19 +12717,19 @@ for(const key1 in data6){
 const _errs16 = errors;
 if(true){
 if(isString(key1)){
-if(!pattern77.test(key1)){
-vErrors = noted(vErrors, instancePath+path179, 102);
+if(!pattern80.test(key1)){
+vErrors = noted(vErrors, instancePath+path193, 102);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path179, 1);
+vErrors = noted(vErrors, instancePath+path193, 1);
 errors++;
 }
 }
 var valid1 = _errs16 === errors;
 if(!valid1){
-vErrors = noted(vErrors, instancePath+path179, 64);
+vErrors = noted(vErrors, instancePath+path193, 64);
 errors++;
 validate43.errors = vErrors;
 return false;
@@ -12309,11 +12743,11 @@ const _errs19 = errors;
 if(true){
 if(isString(data7)){
 if(isLonger(data7, 65536)){
-return refuse(validate43, instancePath+path180 + key2.replace(/[~/]/g, escaped), 27);
+return refuse(validate43, instancePath+path194 + key2.replace(/[~/]/g, escaped), 27);
 }
 }
 else {
-return refuse(validate43, instancePath+path180 + key2.replace(/[~/]/g, escaped), 1);
+return refuse(validate43, instancePath+path194 + key2.replace(/[~/]/g, escaped), 1);
 }
 }
 var valid2 = _errs19 === errors;
@@ -12324,7 +12758,7 @@ break;
 }
 }
 else {
-return refuse(validate43, instancePath+path179, 18);
+return refuse(validate43, instancePath+path193, 18);
 }
 }
 var valid0 = _errs14 === errors;
@@ -12351,7 +12785,7 @@ return errors === 0;
 
 export const params_group = validate44;
 const schema54 = {};
-const pattern145 = new RegExp("^[A-Za-z_][A-Za-z0-9_.-]*\\$?$", "u");
+const pattern148 = new RegExp("^[A-Za-z_][A-Za-z0-9_.-]*\\$?$", "u");
 
 function validate44(data, {instancePath=""}={}){
 let vErrors = null;
@@ -12377,7 +12811,7 @@ if(data.name !== undefined){
 let data0 = data.name;
 if(true){
 if(isString(data0)){
-if(!pattern145.test(data0)){
+if(!pattern148.test(data0)){
 return refuse(validate44, instancePath+path22, 141);
 }
 else {
@@ -12397,16 +12831,16 @@ if(true){
 if(data.gid !== undefined){
 let data1 = data.gid;
 if(!(isInteger(data1))){
-return refuse(validate44, instancePath+path241, 3);
+return refuse(validate44, instancePath+path255, 3);
 }
 if(true){
 if(isNumber(data1)){
 if(data1 > 4294967294 || isNaN(data1)){
-return refuse(validate44, instancePath+path241, 143);
+return refuse(validate44, instancePath+path255, 143);
 }
 else {
 if(data1 < 0 || isNaN(data1)){
-return refuse(validate44, instancePath+path241, 7);
+return refuse(validate44, instancePath+path255, 7);
 }
 }
 }
@@ -12416,7 +12850,7 @@ else {
 }
 if(true){
 if(typeof data.system !== "boolean"){
-return refuse(validate44, instancePath+path242, 28);
+return refuse(validate44, instancePath+path256, 28);
 }
 }
 }
@@ -12467,17 +12901,17 @@ if(data.path !== undefined){
 let data0 = data.path;
 if(true){
 if(isString(data0)){
-if(!pattern43.test(data0)){
-return refuse(validate45, instancePath+path64, 70);
+if(!pattern46.test(data0)){
+return refuse(validate45, instancePath+path65, 71);
 }
 else {
 if(isLonger(data0, 4096)){
-return refuse(validate45, instancePath+path64, 34);
+return refuse(validate45, instancePath+path65, 34);
 }
 }
 }
 else {
-return refuse(validate45, instancePath+path64, 1);
+return refuse(validate45, instancePath+path65, 1);
 }
 }
 }
@@ -12505,11 +12939,11 @@ let data2 = data.apply;
 if(true){
 if(isArray(data2)){
 if(data2.length > 256){
-return refuse(validate45, instancePath+path243, 51);
+return refuse(validate45, instancePath+path257, 51);
 }
 else {
 if(data2.length < 1){
-return refuse(validate45, instancePath+path243, 41);
+return refuse(validate45, instancePath+path257, 41);
 }
 else {
 const len0 = data2.length;
@@ -12518,11 +12952,11 @@ let data3 = data2[i0];
 if(true){
 if(isString(data3)){
 if(isLonger(data3, 65536)){
-return refuse(validate45, instancePath+path244 + i0, 27);
+return refuse(validate45, instancePath+path258 + i0, 27);
 }
 }
 else {
-return refuse(validate45, instancePath+path244 + i0, 1);
+return refuse(validate45, instancePath+path258 + i0, 1);
 }
 }
 if(!true){
@@ -12533,7 +12967,7 @@ break;
 }
 }
 else {
-return refuse(validate45, instancePath+path243, 14);
+return refuse(validate45, instancePath+path257, 14);
 }
 }
 }
@@ -12543,39 +12977,39 @@ if(true){
 let data4 = data.owner;
 if(true){
 if(isString(data4)){
-if(!pattern60.test(data4)){
-return refuse(validate45, instancePath+path144, 87);
+if(!pattern63.test(data4)){
+return refuse(validate45, instancePath+path158, 87);
 }
 }
 else {
-return refuse(validate45, instancePath+path144, 1);
+return refuse(validate45, instancePath+path158, 1);
 }
 }
 if(true){
 let data5 = data.group;
 if(true){
 if(isString(data5)){
-if(!pattern60.test(data5)){
-return refuse(validate45, instancePath+path71, 87);
+if(!pattern63.test(data5)){
+return refuse(validate45, instancePath+path72, 87);
 }
 }
 else {
-return refuse(validate45, instancePath+path71, 1);
+return refuse(validate45, instancePath+path72, 1);
 }
 }
 if(true){
 let data6 = data.mode;
 if(!(isInteger(data6))){
-return refuse(validate45, instancePath+path139, 3);
+return refuse(validate45, instancePath+path153, 3);
 }
 if(true){
 if(isNumber(data6)){
 if(data6 > 4095 || isNaN(data6)){
-return refuse(validate45, instancePath+path139, 83);
+return refuse(validate45, instancePath+path153, 84);
 }
 else {
 if(data6 < 0 || isNaN(data6)){
-return refuse(validate45, instancePath+path139, 7);
+return refuse(validate45, instancePath+path153, 7);
 }
 }
 }
@@ -12586,11 +13020,11 @@ let data7 = data.validate;
 if(true){
 if(isArray(data7)){
 if(data7.length > 256){
-return refuse(validate45, instancePath+path222, 51);
+return refuse(validate45, instancePath+path236, 51);
 }
 else {
 if(data7.length < 1){
-return refuse(validate45, instancePath+path222, 41);
+return refuse(validate45, instancePath+path236, 41);
 }
 else {
 const len1 = data7.length;
@@ -12599,11 +13033,11 @@ let data8 = data7[i1];
 if(true){
 if(isString(data8)){
 if(isLonger(data8, 65536)){
-return refuse(validate45, instancePath+path223 + i1, 27);
+return refuse(validate45, instancePath+path237 + i1, 27);
 }
 }
 else {
-return refuse(validate45, instancePath+path223 + i1, 1);
+return refuse(validate45, instancePath+path237 + i1, 1);
 }
 }
 if(!true){
@@ -12614,7 +13048,7 @@ break;
 }
 }
 else {
-return refuse(validate45, instancePath+path222, 14);
+return refuse(validate45, instancePath+path236, 14);
 }
 }
 }
@@ -12623,16 +13057,16 @@ else {
 if(true){
 let data9 = data.undoAfterMs;
 if(!(isInteger(data9))){
-return refuse(validate45, instancePath+path237, 3);
+return refuse(validate45, instancePath+path251, 3);
 }
 if(true){
 if(isNumber(data9)){
 if(data9 > 600000 || isNaN(data9)){
-return refuse(validate45, instancePath+path237, 15);
+return refuse(validate45, instancePath+path251, 15);
 }
 else {
 if(data9 < 10000 || isNaN(data9)){
-return refuse(validate45, instancePath+path237, 138);
+return refuse(validate45, instancePath+path251, 138);
 }
 }
 }
@@ -12657,7 +13091,7 @@ return errors === 0;
 
 export const params_hostname = validate46;
 const schema56 = {};
-const pattern149 = new RegExp("^[A-Za-z0-9]([A-Za-z0-9-]*[A-Za-z0-9])?(\\.[A-Za-z0-9]([A-Za-z0-9-]*[A-Za-z0-9])?)*$", "u");
+const pattern152 = new RegExp("^[A-Za-z0-9]([A-Za-z0-9-]*[A-Za-z0-9])?(\\.[A-Za-z0-9]([A-Za-z0-9-]*[A-Za-z0-9])?)*$", "u");
 
 function validate46(data, {instancePath=""}={}){
 let vErrors = null;
@@ -12680,7 +13114,7 @@ if(data.name !== undefined){
 let data0 = data.name;
 if(true){
 if(isString(data0)){
-if(!pattern149.test(data0)){
+if(!pattern152.test(data0)){
 return refuse(validate46, instancePath+path22, 144);
 }
 else {
@@ -12707,9 +13141,9 @@ return errors === 0;
 
 export const params_hostsEntry = validate47;
 const schema57 = {};
-const pattern150 = new RegExp("^[A-Za-z0-9_]([A-Za-z0-9_-]*[A-Za-z0-9_])?(\\.[A-Za-z0-9_]([A-Za-z0-9_-]*[A-Za-z0-9_])?)*$", "u");
-const pattern151 = new RegExp("^(?:(?:25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9][0-9]|[0-9])\\.){3}(?:25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9][0-9]|[0-9])$", "u");
-const pattern152 = new RegExp("^(([0-9a-fA-F]{1,4}:){7}[0-9a-fA-F]{1,4}|([0-9a-fA-F]{1,4}:){1,7}:|([0-9a-fA-F]{1,4}:){1,6}:[0-9a-fA-F]{1,4}|([0-9a-fA-F]{1,4}:){1,5}(:[0-9a-fA-F]{1,4}){1,2}|([0-9a-fA-F]{1,4}:){1,4}(:[0-9a-fA-F]{1,4}){1,3}|([0-9a-fA-F]{1,4}:){1,3}(:[0-9a-fA-F]{1,4}){1,4}|([0-9a-fA-F]{1,4}:){1,2}(:[0-9a-fA-F]{1,4}){1,5}|[0-9a-fA-F]{1,4}:((:[0-9a-fA-F]{1,4}){1,6})|:((:[0-9a-fA-F]{1,4}){1,7}|:))$", "u");
+const pattern153 = new RegExp("^[A-Za-z0-9_]([A-Za-z0-9_-]*[A-Za-z0-9_])?(\\.[A-Za-z0-9_]([A-Za-z0-9_-]*[A-Za-z0-9_])?)*$", "u");
+const pattern154 = new RegExp("^(?:(?:25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9][0-9]|[0-9])\\.){3}(?:25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9][0-9]|[0-9])$", "u");
+const pattern155 = new RegExp("^(([0-9a-fA-F]{1,4}:){7}[0-9a-fA-F]{1,4}|([0-9a-fA-F]{1,4}:){1,7}:|([0-9a-fA-F]{1,4}:){1,6}:[0-9a-fA-F]{1,4}|([0-9a-fA-F]{1,4}:){1,5}(:[0-9a-fA-F]{1,4}){1,2}|([0-9a-fA-F]{1,4}:){1,4}(:[0-9a-fA-F]{1,4}){1,3}|([0-9a-fA-F]{1,4}:){1,3}(:[0-9a-fA-F]{1,4}){1,4}|([0-9a-fA-F]{1,4}:){1,2}(:[0-9a-fA-F]{1,4}){1,5}|[0-9a-fA-F]{1,4}:((:[0-9a-fA-F]{1,4}){1,6})|:((:[0-9a-fA-F]{1,4}){1,7}|:))$", "u");
 
 function validate47(data, {instancePath=""}={}){
 let vErrors = null;
@@ -12737,7 +13171,7 @@ let data0 = data.name;
 const _errs2 = errors;
 if(true){
 if(isString(data0)){
-if(!pattern150.test(data0)){
+if(!pattern153.test(data0)){
 return refuse(validate47, instancePath+path22, 145);
 }
 else {
@@ -12768,13 +13202,13 @@ const _errs8 = errors;
 if(true){
 if(errors === _errs8){
 if(isString(data1)){
-if(!pattern151.test(data1)){
-vErrors = noted(vErrors, instancePath+path245, 146);
+if(!pattern154.test(data1)){
+vErrors = noted(vErrors, instancePath+path259, 146);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path245, 1);
+vErrors = noted(vErrors, instancePath+path259, 1);
 errors++;
 }
 }
@@ -12785,13 +13219,13 @@ const _errs10 = errors;
 if(true){
 if(errors === _errs10){
 if(isString(data1)){
-if(!pattern152.test(data1)){
-vErrors = noted(vErrors, instancePath+path245, 147);
+if(!pattern155.test(data1)){
+vErrors = noted(vErrors, instancePath+path259, 147);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path245, 1);
+vErrors = noted(vErrors, instancePath+path259, 1);
 errors++;
 }
 }
@@ -12799,7 +13233,7 @@ errors++;
 var _valid1 = _errs10 === errors;
 valid2 = valid2 || _valid1;
 if(!valid2){
-vErrors = noted(vErrors, instancePath+path245, 10);
+vErrors = noted(vErrors, instancePath+path259, 10);
 errors++;
 }
 else {
@@ -12819,12 +13253,12 @@ const _errs12 = errors;
 if(true){
 if(isArray(data1)){
 if(data1.length > 16){
-vErrors = noted(vErrors, instancePath+path245, 37);
+vErrors = noted(vErrors, instancePath+path259, 37);
 errors++;
 }
 else {
 if(data1.length < 1){
-vErrors = noted(vErrors, instancePath+path245, 41);
+vErrors = noted(vErrors, instancePath+path259, 41);
 errors++;
 }
 else {
@@ -12839,13 +13273,13 @@ const _errs16 = errors;
 if(true){
 if(errors === _errs16){
 if(isString(data2)){
-if(!pattern151.test(data2)){
-vErrors = noted(vErrors, instancePath+path246 + i0, 146);
+if(!pattern154.test(data2)){
+vErrors = noted(vErrors, instancePath+path260 + i0, 146);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path246 + i0, 1);
+vErrors = noted(vErrors, instancePath+path260 + i0, 1);
 errors++;
 }
 }
@@ -12856,13 +13290,13 @@ const _errs18 = errors;
 if(true){
 if(errors === _errs18){
 if(isString(data2)){
-if(!pattern152.test(data2)){
-vErrors = noted(vErrors, instancePath+path246 + i0, 147);
+if(!pattern155.test(data2)){
+vErrors = noted(vErrors, instancePath+path260 + i0, 147);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path246 + i0, 1);
+vErrors = noted(vErrors, instancePath+path260 + i0, 1);
 errors++;
 }
 }
@@ -12870,7 +13304,7 @@ errors++;
 var _valid2 = _errs18 === errors;
 valid4 = valid4 || _valid2;
 if(!valid4){
-vErrors = noted(vErrors, instancePath+path246 + i0, 10);
+vErrors = noted(vErrors, instancePath+path260 + i0, 10);
 errors++;
 }
 else {
@@ -12893,14 +13327,14 @@ break;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path245, 14);
+vErrors = noted(vErrors, instancePath+path259, 14);
 errors++;
 }
 }
 var _valid0 = _errs12 === errors;
 valid1 = valid1 || _valid0;
 if(!valid1){
-vErrors = noted(vErrors, instancePath+path245, 10);
+vErrors = noted(vErrors, instancePath+path259, 10);
 errors++;
 validate47.errors = vErrors;
 return false;
@@ -12927,7 +13361,7 @@ const _errs20 = errors;
 if(true){
 if(isArray(data3)){
 if(data3.length > 50){
-return refuse(validate47, instancePath+path247, 77);
+return refuse(validate47, instancePath+path261, 78);
 }
 else {
 var valid5 = true;
@@ -12937,17 +13371,17 @@ let data4 = data3[i1];
 const _errs22 = errors;
 if(true){
 if(isString(data4)){
-if(!pattern150.test(data4)){
-return refuse(validate47, instancePath+path248 + i1, 145);
+if(!pattern153.test(data4)){
+return refuse(validate47, instancePath+path262 + i1, 145);
 }
 else {
 if(isLonger(data4, 253)){
-return refuse(validate47, instancePath+path248 + i1, 53);
+return refuse(validate47, instancePath+path262 + i1, 53);
 }
 }
 }
 else {
-return refuse(validate47, instancePath+path248 + i1, 1);
+return refuse(validate47, instancePath+path262 + i1, 1);
 }
 }
 var valid5 = _errs22 === errors;
@@ -12958,7 +13392,7 @@ break;
 }
 }
 else {
-return refuse(validate47, instancePath+path247, 14);
+return refuse(validate47, instancePath+path261, 14);
 }
 }
 var valid0 = _errs20 === errors;
@@ -12998,10 +13432,10 @@ if(true){
 if(data.enabled !== undefined){
 let data0 = data.enabled;
 if(!isString(data0)){
-return refuse(validate48, instancePath+path249, 1);
+return refuse(validate48, instancePath+path263, 1);
 }
 if(!(((data0 === "always") || (data0 === "madvise")) || (data0 === "never"))){
-return refuse(validate48, instancePath+path249, 49);
+return refuse(validate48, instancePath+path263, 49);
 }
 }
 else {
@@ -13010,10 +13444,10 @@ if(true){
 if(data.defrag !== undefined){
 let data1 = data.defrag;
 if(!isString(data1)){
-return refuse(validate48, instancePath+path250, 1);
+return refuse(validate48, instancePath+path264, 1);
 }
 if(!(((((data1 === "always") || (data1 === "defer")) || (data1 === "defer+madvise")) || (data1 === "madvise")) || (data1 === "never"))){
-return refuse(validate48, instancePath+path250, 49);
+return refuse(validate48, instancePath+path264, 49);
 }
 }
 else {
@@ -13032,8 +13466,8 @@ return errors === 0;
 
 export const params_kernelModule = validate49;
 const schema59 = {};
-const pattern156 = new RegExp("^[A-Za-z0-9_-]{1,64}$", "u");
-const pattern158 = new RegExp("^[^\\s\"#\\\\]+$", "u");
+const pattern159 = new RegExp("^[A-Za-z0-9_-]{1,64}$", "u");
+const pattern161 = new RegExp("^[^\\s\"#\\\\]+$", "u");
 
 function validate49(data, {instancePath=""}={}){
 let vErrors = null;
@@ -13061,7 +13495,7 @@ let data0 = data.name;
 const _errs2 = errors;
 if(true){
 if(isString(data0)){
-if(!pattern156.test(data0)){
+if(!pattern159.test(data0)){
 return refuse(validate49, instancePath+path22, 148);
 }
 }
@@ -13083,19 +13517,19 @@ for(const key1 in data1){
 const _errs6 = errors;
 if(true){
 if(isString(key1)){
-if(!pattern156.test(key1)){
-vErrors = noted(vErrors, instancePath+path155, 148);
+if(!pattern159.test(key1)){
+vErrors = noted(vErrors, instancePath+path169, 148);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path155, 1);
+vErrors = noted(vErrors, instancePath+path169, 1);
 errors++;
 }
 }
 var valid1 = _errs6 === errors;
 if(!valid1){
-vErrors = noted(vErrors, instancePath+path155, 64);
+vErrors = noted(vErrors, instancePath+path169, 64);
 errors++;
 validate49.errors = vErrors;
 return false;
@@ -13108,17 +13542,17 @@ let data2 = data1[key2];
 const _errs9 = errors;
 if(true){
 if(isString(data2)){
-if(!pattern158.test(data2)){
-return refuse(validate49, instancePath+path192 + key2.replace(/[~/]/g, escaped), 149);
+if(!pattern161.test(data2)){
+return refuse(validate49, instancePath+path206 + key2.replace(/[~/]/g, escaped), 149);
 }
 else {
 if(isLonger(data2, 1024)){
-return refuse(validate49, instancePath+path192 + key2.replace(/[~/]/g, escaped), 39);
+return refuse(validate49, instancePath+path206 + key2.replace(/[~/]/g, escaped), 39);
 }
 }
 }
 else {
-return refuse(validate49, instancePath+path192 + key2.replace(/[~/]/g, escaped), 1);
+return refuse(validate49, instancePath+path206 + key2.replace(/[~/]/g, escaped), 1);
 }
 }
 var valid2 = _errs9 === errors;
@@ -13129,7 +13563,7 @@ break;
 }
 }
 else {
-return refuse(validate49, instancePath+path155, 18);
+return refuse(validate49, instancePath+path169, 18);
 }
 }
 var valid0 = _errs4 === errors;
@@ -13159,7 +13593,7 @@ return errors === 0;
 
 export const params_limits = validate50;
 const schema60 = {};
-const pattern159 = new RegExp("^([@%]?[A-Za-z_][A-Za-z0-9_.-]*\\$?|[@%]?\\d+(:\\d*)?|[@%]?:\\d+|\\*|%)$", "u");
+const pattern162 = new RegExp("^([@%]?[A-Za-z_][A-Za-z0-9_.-]*\\$?|[@%]?\\d+(:\\d*)?|[@%]?:\\d+|\\*|%)$", "u");
 
 function validate50(data, {instancePath=""}={}){
 let vErrors = null;
@@ -13184,17 +13618,17 @@ let data0 = data.domain;
 const _errs2 = errors;
 if(true){
 if(isString(data0)){
-if(!pattern159.test(data0)){
-return refuse(validate50, instancePath+path251, 150);
+if(!pattern162.test(data0)){
+return refuse(validate50, instancePath+path265, 150);
 }
 else {
 if(isLonger(data0, 100)){
-return refuse(validate50, instancePath+path251, 72);
+return refuse(validate50, instancePath+path265, 73);
 }
 }
 }
 else {
-return refuse(validate50, instancePath+path251, 1);
+return refuse(validate50, instancePath+path265, 1);
 }
 }
 var valid0 = _errs2 === errors;
@@ -13211,16 +13645,16 @@ if(isTable(data1)){
 for(const key1 in data1){
 const _errs6 = errors;
 if(!isString(key1)){
-vErrors = noted(vErrors, instancePath+path252, 1);
+vErrors = noted(vErrors, instancePath+path266, 1);
 errors++;
 }
 if(!(((((((((((((((((((key1 === "core") || (key1 === "data")) || (key1 === "fsize")) || (key1 === "memlock")) || (key1 === "nofile")) || (key1 === "rss")) || (key1 === "stack")) || (key1 === "cpu")) || (key1 === "nproc")) || (key1 === "as")) || (key1 === "maxlogins")) || (key1 === "maxsyslogins")) || (key1 === "nonewprivs")) || (key1 === "priority")) || (key1 === "locks")) || (key1 === "sigpending")) || (key1 === "msgqueue")) || (key1 === "nice")) || (key1 === "rtprio"))){
-vErrors = noted(vErrors, instancePath+path252, 49);
+vErrors = noted(vErrors, instancePath+path266, 49);
 errors++;
 }
 var valid1 = _errs6 === errors;
 if(!valid1){
-vErrors = noted(vErrors, instancePath+path252, 64);
+vErrors = noted(vErrors, instancePath+path266, 64);
 errors++;
 validate50.errors = vErrors;
 return false;
@@ -13235,18 +13669,18 @@ const _errs10 = errors;
 let valid3 = false;
 const _errs11 = errors;
 if(!(isInteger(data2))){
-vErrors = noted(vErrors, instancePath+path253 + key2.replace(/[~/]/g, escaped), 3);
+vErrors = noted(vErrors, instancePath+path267 + key2.replace(/[~/]/g, escaped), 3);
 errors++;
 }
 if(errors === _errs11){
 if(isNumber(data2)){
 if(data2 > 9007199254740991 || isNaN(data2)){
-vErrors = noted(vErrors, instancePath+path253 + key2.replace(/[~/]/g, escaped), 4);
+vErrors = noted(vErrors, instancePath+path267 + key2.replace(/[~/]/g, escaped), 4);
 errors++;
 }
 else {
 if(data2 < -20 || isNaN(data2)){
-vErrors = noted(vErrors, instancePath+path253 + key2.replace(/[~/]/g, escaped), 151);
+vErrors = noted(vErrors, instancePath+path267 + key2.replace(/[~/]/g, escaped), 151);
 errors++;
 }
 }
@@ -13256,17 +13690,17 @@ var _valid0 = _errs11 === errors;
 valid3 = valid3 || _valid0;
 const _errs13 = errors;
 if(!isString(data2)){
-vErrors = noted(vErrors, instancePath+path253 + key2.replace(/[~/]/g, escaped), 1);
+vErrors = noted(vErrors, instancePath+path267 + key2.replace(/[~/]/g, escaped), 1);
 errors++;
 }
 if("unlimited" !== data2){
-vErrors = noted(vErrors, instancePath+path253 + key2.replace(/[~/]/g, escaped), 2);
+vErrors = noted(vErrors, instancePath+path267 + key2.replace(/[~/]/g, escaped), 2);
 errors++;
 }
 var _valid0 = _errs13 === errors;
 valid3 = valid3 || _valid0;
 if(!valid3){
-vErrors = noted(vErrors, instancePath+path253 + key2.replace(/[~/]/g, escaped), 10);
+vErrors = noted(vErrors, instancePath+path267 + key2.replace(/[~/]/g, escaped), 10);
 errors++;
 validate50.errors = vErrors;
 return false;
@@ -13290,7 +13724,7 @@ break;
 }
 }
 else {
-return refuse(validate50, instancePath+path252, 18);
+return refuse(validate50, instancePath+path266, 18);
 }
 }
 var valid0 = _errs4 === errors;
@@ -13307,16 +13741,16 @@ if(isTable(data3)){
 for(const key3 in data3){
 const _errs17 = errors;
 if(!isString(key3)){
-vErrors = noted(vErrors, instancePath+path254, 1);
+vErrors = noted(vErrors, instancePath+path268, 1);
 errors++;
 }
 if(!(((((((((((((((((((key3 === "core") || (key3 === "data")) || (key3 === "fsize")) || (key3 === "memlock")) || (key3 === "nofile")) || (key3 === "rss")) || (key3 === "stack")) || (key3 === "cpu")) || (key3 === "nproc")) || (key3 === "as")) || (key3 === "maxlogins")) || (key3 === "maxsyslogins")) || (key3 === "nonewprivs")) || (key3 === "priority")) || (key3 === "locks")) || (key3 === "sigpending")) || (key3 === "msgqueue")) || (key3 === "nice")) || (key3 === "rtprio"))){
-vErrors = noted(vErrors, instancePath+path254, 49);
+vErrors = noted(vErrors, instancePath+path268, 49);
 errors++;
 }
 var valid4 = _errs17 === errors;
 if(!valid4){
-vErrors = noted(vErrors, instancePath+path254, 64);
+vErrors = noted(vErrors, instancePath+path268, 64);
 errors++;
 validate50.errors = vErrors;
 return false;
@@ -13331,18 +13765,18 @@ const _errs21 = errors;
 let valid6 = false;
 const _errs22 = errors;
 if(!(isInteger(data4))){
-vErrors = noted(vErrors, instancePath+path255 + key4.replace(/[~/]/g, escaped), 3);
+vErrors = noted(vErrors, instancePath+path269 + key4.replace(/[~/]/g, escaped), 3);
 errors++;
 }
 if(errors === _errs22){
 if(isNumber(data4)){
 if(data4 > 9007199254740991 || isNaN(data4)){
-vErrors = noted(vErrors, instancePath+path255 + key4.replace(/[~/]/g, escaped), 4);
+vErrors = noted(vErrors, instancePath+path269 + key4.replace(/[~/]/g, escaped), 4);
 errors++;
 }
 else {
 if(data4 < -20 || isNaN(data4)){
-vErrors = noted(vErrors, instancePath+path255 + key4.replace(/[~/]/g, escaped), 151);
+vErrors = noted(vErrors, instancePath+path269 + key4.replace(/[~/]/g, escaped), 151);
 errors++;
 }
 }
@@ -13352,17 +13786,17 @@ var _valid1 = _errs22 === errors;
 valid6 = valid6 || _valid1;
 const _errs24 = errors;
 if(!isString(data4)){
-vErrors = noted(vErrors, instancePath+path255 + key4.replace(/[~/]/g, escaped), 1);
+vErrors = noted(vErrors, instancePath+path269 + key4.replace(/[~/]/g, escaped), 1);
 errors++;
 }
 if("unlimited" !== data4){
-vErrors = noted(vErrors, instancePath+path255 + key4.replace(/[~/]/g, escaped), 2);
+vErrors = noted(vErrors, instancePath+path269 + key4.replace(/[~/]/g, escaped), 2);
 errors++;
 }
 var _valid1 = _errs24 === errors;
 valid6 = valid6 || _valid1;
 if(!valid6){
-vErrors = noted(vErrors, instancePath+path255 + key4.replace(/[~/]/g, escaped), 10);
+vErrors = noted(vErrors, instancePath+path269 + key4.replace(/[~/]/g, escaped), 10);
 errors++;
 validate50.errors = vErrors;
 return false;
@@ -13386,7 +13820,7 @@ break;
 }
 }
 else {
-return refuse(validate50, instancePath+path254, 18);
+return refuse(validate50, instancePath+path268, 18);
 }
 }
 var valid0 = _errs15 === errors;
@@ -13431,17 +13865,17 @@ if(data.path !== undefined){
 let data0 = data.path;
 if(true){
 if(isString(data0)){
-if(!pattern43.test(data0)){
-return refuse(validate51, instancePath+path64, 70);
+if(!pattern46.test(data0)){
+return refuse(validate51, instancePath+path65, 71);
 }
 else {
 if(isLonger(data0, 4096)){
-return refuse(validate51, instancePath+path64, 34);
+return refuse(validate51, instancePath+path65, 34);
 }
 }
 }
 else {
-return refuse(validate51, instancePath+path64, 1);
+return refuse(validate51, instancePath+path65, 1);
 }
 }
 }
@@ -13453,16 +13887,16 @@ let data1 = data.target;
 if(true){
 if(isString(data1)){
 if(isLonger(data1, 4095)){
-return refuse(validate51, instancePath+path256, 152);
+return refuse(validate51, instancePath+path270, 152);
 }
 else {
 if(data1.length < 1){
-return refuse(validate51, instancePath+path256, 21);
+return refuse(validate51, instancePath+path270, 21);
 }
 }
 }
 else {
-return refuse(validate51, instancePath+path256, 1);
+return refuse(validate51, instancePath+path270, 1);
 }
 }
 }
@@ -13544,24 +13978,24 @@ const _errs6 = errors;
 if(true){
 if(isString(key1)){
 if(isLonger(key1, 256)){
-vErrors = noted(vErrors, instancePath+path257, 50);
+vErrors = noted(vErrors, instancePath+path271, 50);
 errors++;
 }
 else {
 if(key1.length < 1){
-vErrors = noted(vErrors, instancePath+path257, 21);
+vErrors = noted(vErrors, instancePath+path271, 21);
 errors++;
 }
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path257, 1);
+vErrors = noted(vErrors, instancePath+path271, 1);
 errors++;
 }
 }
 var valid1 = _errs6 === errors;
 if(!valid1){
-vErrors = noted(vErrors, instancePath+path257, 64);
+vErrors = noted(vErrors, instancePath+path271, 64);
 errors++;
 validate52.errors = vErrors;
 return false;
@@ -13575,11 +14009,11 @@ const _errs9 = errors;
 if(true){
 if(isString(data2)){
 if(isLonger(data2, 65536)){
-return refuse(validate52, instancePath+path258 + key2.replace(/[~/]/g, escaped), 27);
+return refuse(validate52, instancePath+path272 + key2.replace(/[~/]/g, escaped), 27);
 }
 }
 else {
-return refuse(validate52, instancePath+path258 + key2.replace(/[~/]/g, escaped), 1);
+return refuse(validate52, instancePath+path272 + key2.replace(/[~/]/g, escaped), 1);
 }
 }
 var valid2 = _errs9 === errors;
@@ -13590,7 +14024,7 @@ break;
 }
 }
 else {
-return refuse(validate52, instancePath+path257, 18);
+return refuse(validate52, instancePath+path271, 18);
 }
 }
 var valid0 = _errs4 === errors;
@@ -13605,11 +14039,11 @@ const _errs11 = errors;
 if(true){
 if(isArray(data3)){
 if(data3.length > 256){
-return refuse(validate52, instancePath+path82, 51);
+return refuse(validate52, instancePath+path83, 51);
 }
 else {
 if(data3.length < 1){
-return refuse(validate52, instancePath+path82, 41);
+return refuse(validate52, instancePath+path83, 41);
 }
 else {
 var valid3 = true;
@@ -13620,11 +14054,11 @@ const _errs13 = errors;
 if(true){
 if(isString(data4)){
 if(isLonger(data4, 65536)){
-return refuse(validate52, instancePath+path147 + i0, 27);
+return refuse(validate52, instancePath+path161 + i0, 27);
 }
 }
 else {
-return refuse(validate52, instancePath+path147 + i0, 1);
+return refuse(validate52, instancePath+path161 + i0, 1);
 }
 }
 var valid3 = _errs13 === errors;
@@ -13636,7 +14070,7 @@ break;
 }
 }
 else {
-return refuse(validate52, instancePath+path82, 14);
+return refuse(validate52, instancePath+path83, 14);
 }
 }
 var valid0 = _errs11 === errors;
@@ -13651,16 +14085,16 @@ const _errs15 = errors;
 if(true){
 if(isString(data5)){
 if(isLonger(data5, 250)){
-return refuse(validate52, instancePath+path259, 31);
+return refuse(validate52, instancePath+path273, 31);
 }
 else {
 if(data5.length < 1){
-return refuse(validate52, instancePath+path259, 21);
+return refuse(validate52, instancePath+path273, 21);
 }
 }
 }
 else {
-return refuse(validate52, instancePath+path259, 1);
+return refuse(validate52, instancePath+path273, 1);
 }
 }
 var valid0 = _errs15 === errors;
@@ -13674,12 +14108,12 @@ let data6 = data.user;
 const _errs17 = errors;
 if(true){
 if(isString(data6)){
-if(!pattern60.test(data6)){
-return refuse(validate52, instancePath+path154, 87);
+if(!pattern63.test(data6)){
+return refuse(validate52, instancePath+path168, 87);
 }
 }
 else {
-return refuse(validate52, instancePath+path154, 1);
+return refuse(validate52, instancePath+path168, 1);
 }
 }
 var valid0 = _errs17 === errors;
@@ -13697,19 +14131,19 @@ for(const key3 in data7){
 const _errs21 = errors;
 if(true){
 if(isString(key3)){
-if(!pattern77.test(key3)){
-vErrors = noted(vErrors, instancePath+path179, 102);
+if(!pattern80.test(key3)){
+vErrors = noted(vErrors, instancePath+path193, 102);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path179, 1);
+vErrors = noted(vErrors, instancePath+path193, 1);
 errors++;
 }
 }
 var valid4 = _errs21 === errors;
 if(!valid4){
-vErrors = noted(vErrors, instancePath+path179, 64);
+vErrors = noted(vErrors, instancePath+path193, 64);
 errors++;
 validate52.errors = vErrors;
 return false;
@@ -13723,11 +14157,11 @@ const _errs24 = errors;
 if(true){
 if(isString(data8)){
 if(isLonger(data8, 65536)){
-return refuse(validate52, instancePath+path180 + key4.replace(/[~/]/g, escaped), 27);
+return refuse(validate52, instancePath+path194 + key4.replace(/[~/]/g, escaped), 27);
 }
 }
 else {
-return refuse(validate52, instancePath+path180 + key4.replace(/[~/]/g, escaped), 1);
+return refuse(validate52, instancePath+path194 + key4.replace(/[~/]/g, escaped), 1);
 }
 }
 var valid5 = _errs24 === errors;
@@ -13738,7 +14172,7 @@ break;
 }
 }
 else {
-return refuse(validate52, instancePath+path179, 18);
+return refuse(validate52, instancePath+path193, 18);
 }
 }
 var valid0 = _errs19 === errors;
@@ -13764,8 +14198,8 @@ return errors === 0;
 
 export const params_locale = validate53;
 const schema63 = {};
-const pattern163 = new RegExp("^([a-z]{2,3}_[A-Z]{2}(\\.[A-Za-z0-9-]+)?(@[a-z]+)?|C\\.UTF-8)$", "u");
-const pattern164 = new RegExp("^[A-Za-z0-9-]+$", "u");
+const pattern166 = new RegExp("^([a-z]{2,3}_[A-Z]{2}(\\.[A-Za-z0-9-]+)?(@[a-z]+)?|C\\.UTF-8)$", "u");
+const pattern167 = new RegExp("^[A-Za-z0-9-]+$", "u");
 
 function validate53(data, {instancePath=""}={}){
 let vErrors = null;
@@ -13794,7 +14228,7 @@ if(data.name !== undefined){
 let data0 = data.name;
 if(true){
 if(isString(data0)){
-if(!pattern163.test(data0)){
+if(!pattern166.test(data0)){
 return refuse(validate53, instancePath+path22, 153);
 }
 else {
@@ -13814,17 +14248,17 @@ if(true){
 let data1 = data.charset;
 if(true){
 if(isString(data1)){
-if(!pattern164.test(data1)){
-return refuse(validate53, instancePath+path260, 155);
+if(!pattern167.test(data1)){
+return refuse(validate53, instancePath+path274, 155);
 }
 else {
 if(isLonger(data1, 30)){
-return refuse(validate53, instancePath+path260, 156);
+return refuse(validate53, instancePath+path274, 156);
 }
 }
 }
 else {
-return refuse(validate53, instancePath+path260, 1);
+return refuse(validate53, instancePath+path274, 1);
 }
 }
 if(true){
@@ -13846,8 +14280,8 @@ return errors === 0;
 
 export const params_logRotate = validate54;
 const schema64 = {"properties":{"name":0,"paths":0,"every":0,"keep":0,"size":0,"compress":0,"copyTruncate":0,"create":0,"runAs":0,"afterwards":0}};
-const pattern166 = new RegExp("^\\/[^\\s\"{}\\\\]+$", "u");
-const pattern167 = new RegExp("^\\d{1,12}[kMG]?$", "u");
+const pattern169 = new RegExp("^\\/[^\\s\"{}\\\\]+$", "u");
+const pattern170 = new RegExp("^\\d{1,12}[kMG]?$", "u");
 
 function validate54(data, {instancePath=""}={}){
 let vErrors = null;
@@ -13882,12 +14316,12 @@ if(data.name !== undefined){
 let data0 = data.name;
 if(true){
 if(isString(data0)){
-if(!pattern100.test(data0)){
+if(!pattern103.test(data0)){
 return refuse(validate54, instancePath+path22, 113);
 }
 else {
 if(isLonger(data0, 100)){
-return refuse(validate54, instancePath+path22, 72);
+return refuse(validate54, instancePath+path22, 73);
 }
 }
 }
@@ -13904,11 +14338,11 @@ let data1 = data.paths;
 if(true){
 if(isArray(data1)){
 if(data1.length > 100){
-return refuse(validate54, instancePath+path261, 86);
+return refuse(validate54, instancePath+path116, 68);
 }
 else {
 if(data1.length < 1){
-return refuse(validate54, instancePath+path261, 41);
+return refuse(validate54, instancePath+path116, 41);
 }
 else {
 const len0 = data1.length;
@@ -13916,12 +14350,12 @@ for(let i0=0; i0<len0; i0++){
 let data2 = data1[i0];
 if(true){
 if(isString(data2)){
-if(!pattern166.test(data2)){
-return refuse(validate54, instancePath+path262 + i0, 157);
+if(!pattern169.test(data2)){
+return refuse(validate54, instancePath+path275 + i0, 157);
 }
 }
 else {
-return refuse(validate54, instancePath+path262 + i0, 1);
+return refuse(validate54, instancePath+path275 + i0, 1);
 }
 }
 if(!true){
@@ -13932,7 +14366,7 @@ break;
 }
 }
 else {
-return refuse(validate54, instancePath+path261, 14);
+return refuse(validate54, instancePath+path116, 14);
 }
 }
 }
@@ -13941,24 +14375,24 @@ else {
 if(true){
 let data3 = data.every;
 if(!isString(data3)){
-return refuse(validate54, instancePath+path263, 1);
+return refuse(validate54, instancePath+path276, 1);
 }
 if(!(((((data3 === "hourly") || (data3 === "daily")) || (data3 === "weekly")) || (data3 === "monthly")) || (data3 === "yearly"))){
-return refuse(validate54, instancePath+path263, 49);
+return refuse(validate54, instancePath+path276, 49);
 }
 if(true){
 let data4 = data.keep;
 if(!(isInteger(data4))){
-return refuse(validate54, instancePath+path141, 3);
+return refuse(validate54, instancePath+path155, 3);
 }
 if(true){
 if(isNumber(data4)){
 if(data4 > 10000 || isNaN(data4)){
-return refuse(validate54, instancePath+path141, 158);
+return refuse(validate54, instancePath+path155, 158);
 }
 else {
 if(data4 < 0 || isNaN(data4)){
-return refuse(validate54, instancePath+path141, 7);
+return refuse(validate54, instancePath+path155, 7);
 }
 }
 }
@@ -13968,12 +14402,12 @@ if(data.size !== undefined){
 let data5 = data.size;
 if(true){
 if(isString(data5)){
-if(!pattern167.test(data5)){
-return refuse(validate54, instancePath+path92, 159);
+if(!pattern170.test(data5)){
+return refuse(validate54, instancePath+path93, 159);
 }
 }
 else {
-return refuse(validate54, instancePath+path92, 1);
+return refuse(validate54, instancePath+path93, 1);
 }
 }
 }
@@ -13994,12 +14428,12 @@ if(true){
 if(isTable(data8)){
 let missing1;
 if((((data8.mode === undefined) && (missing1 = "mode")) || ((data8.owner === undefined) && (missing1 = "owner"))) || ((data8.group === undefined) && (missing1 = "group"))){
-return refuse(validate54, instancePath+path264, lacking(missing1));
+return refuse(validate54, instancePath+path277, lacking(missing1));
 }
 else {
 for(const key1 in data8){
 if(!(((key1 === "mode") || (key1 === "owner")) || (key1 === "group"))){
-return refuse(validate54, instancePath+path264, 0);
+return refuse(validate54, instancePath+path277, 0);
 break;
 }
 }
@@ -14007,16 +14441,16 @@ if(true){
 if(data8.mode !== undefined){
 let data9 = data8.mode;
 if(!(isInteger(data9))){
-return refuse(validate54, instancePath+path265, 3);
+return refuse(validate54, instancePath+path278, 3);
 }
 if(true){
 if(isNumber(data9)){
 if(data9 > 4095 || isNaN(data9)){
-return refuse(validate54, instancePath+path265, 83);
+return refuse(validate54, instancePath+path278, 84);
 }
 else {
 if(data9 < 0 || isNaN(data9)){
-return refuse(validate54, instancePath+path265, 7);
+return refuse(validate54, instancePath+path278, 7);
 }
 }
 }
@@ -14029,12 +14463,12 @@ if(data8.owner !== undefined){
 let data10 = data8.owner;
 if(true){
 if(isString(data10)){
-if(!pattern60.test(data10)){
-return refuse(validate54, instancePath+path266, 87);
+if(!pattern63.test(data10)){
+return refuse(validate54, instancePath+path279, 87);
 }
 }
 else {
-return refuse(validate54, instancePath+path266, 1);
+return refuse(validate54, instancePath+path279, 1);
 }
 }
 }
@@ -14045,24 +14479,24 @@ if(data8.group !== undefined){
 let data11 = data8.group;
 if(true){
 if(isString(data11)){
-if(!pattern60.test(data11)){
-return refuse(validate54, instancePath+path267, 87);
+if(!pattern63.test(data11)){
+return refuse(validate54, instancePath+path280, 87);
 }
 }
 else {
-return refuse(validate54, instancePath+path267, 1);
-}
-}
-}
-else {
-}
-}
-}
+return refuse(validate54, instancePath+path280, 1);
 }
 }
 }
 else {
-return refuse(validate54, instancePath+path264, 18);
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate54, instancePath+path277, 18);
 }
 }
 }
@@ -14075,12 +14509,12 @@ if(true){
 if(isTable(data12)){
 let missing2;
 if(((data12.user === undefined) && (missing2 = "user")) || ((data12.group === undefined) && (missing2 = "group"))){
-return refuse(validate54, instancePath+path268, lacking(missing2));
+return refuse(validate54, instancePath+path281, lacking(missing2));
 }
 else {
 for(const key2 in data12){
 if(!((key2 === "user") || (key2 === "group"))){
-return refuse(validate54, instancePath+path268, 0);
+return refuse(validate54, instancePath+path281, 0);
 break;
 }
 }
@@ -14089,12 +14523,12 @@ if(data12.user !== undefined){
 let data13 = data12.user;
 if(true){
 if(isString(data13)){
-if(!pattern60.test(data13)){
-return refuse(validate54, instancePath+path269, 87);
+if(!pattern63.test(data13)){
+return refuse(validate54, instancePath+path282, 87);
 }
 }
 else {
-return refuse(validate54, instancePath+path269, 1);
+return refuse(validate54, instancePath+path282, 1);
 }
 }
 }
@@ -14105,23 +14539,23 @@ if(data12.group !== undefined){
 let data14 = data12.group;
 if(true){
 if(isString(data14)){
-if(!pattern60.test(data14)){
-return refuse(validate54, instancePath+path270, 87);
+if(!pattern63.test(data14)){
+return refuse(validate54, instancePath+path283, 87);
 }
 }
 else {
-return refuse(validate54, instancePath+path270, 1);
-}
-}
-}
-else {
-}
-}
+return refuse(validate54, instancePath+path283, 1);
 }
 }
 }
 else {
-return refuse(validate54, instancePath+path268, 18);
+}
+}
+}
+}
+}
+else {
+return refuse(validate54, instancePath+path281, 18);
 }
 }
 }
@@ -14133,7 +14567,7 @@ let data15 = data.afterwards;
 if(true){
 if(isArray(data15)){
 if(data15.length > 50){
-return refuse(validate54, instancePath+path271, 77);
+return refuse(validate54, instancePath+path284, 78);
 }
 else {
 const len1 = data15.length;
@@ -14141,17 +14575,17 @@ for(let i1=0; i1<len1; i1++){
 let data16 = data15[i1];
 if(true){
 if(isString(data16)){
-if(!pattern102.test(data16)){
-return refuse(validate54, instancePath+path272 + i1, 114);
+if(!pattern105.test(data16)){
+return refuse(validate54, instancePath+path285 + i1, 114);
 }
 else {
 if(isLonger(data16, 5000)){
-return refuse(validate54, instancePath+path272 + i1, 95);
+return refuse(validate54, instancePath+path285 + i1, 95);
 }
 }
 }
 else {
-return refuse(validate54, instancePath+path272 + i1, 1);
+return refuse(validate54, instancePath+path285 + i1, 1);
 }
 }
 if(!true){
@@ -14161,7 +14595,7 @@ break;
 }
 }
 else {
-return refuse(validate54, instancePath+path271, 14);
+return refuse(validate54, instancePath+path284, 14);
 }
 }
 }
@@ -14189,9 +14623,9 @@ return errors === 0;
 
 export const params_mount = validate55;
 const schema65 = {};
-const pattern174 = new RegExp("^[^\\s%]+$", "u");
-const pattern175 = new RegExp("^[a-z0-9._-]{1,32}$", "u");
-const pattern176 = new RegExp("^[^\\s,%]+$", "u");
+const pattern177 = new RegExp("^[^\\s%]+$", "u");
+const pattern178 = new RegExp("^[a-z0-9._-]{1,32}$", "u");
+const pattern179 = new RegExp("^[^\\s,%]+$", "u");
 
 function validate55(data, {instancePath=""}={}){
 let vErrors = null;
@@ -14220,17 +14654,17 @@ if(data.path !== undefined){
 let data0 = data.path;
 if(true){
 if(isString(data0)){
-if(!pattern43.test(data0)){
-return refuse(validate55, instancePath+path64, 70);
+if(!pattern46.test(data0)){
+return refuse(validate55, instancePath+path65, 71);
 }
 else {
 if(isLonger(data0, 4096)){
-return refuse(validate55, instancePath+path64, 34);
+return refuse(validate55, instancePath+path65, 34);
 }
 }
 }
 else {
-return refuse(validate55, instancePath+path64, 1);
+return refuse(validate55, instancePath+path65, 1);
 }
 }
 }
@@ -14241,17 +14675,17 @@ if(data.source !== undefined){
 let data1 = data.source;
 if(true){
 if(isString(data1)){
-if(!pattern174.test(data1)){
-return refuse(validate55, instancePath+path115, 160);
+if(!pattern177.test(data1)){
+return refuse(validate55, instancePath+path129, 160);
 }
 else {
 if(isLonger(data1, 4096)){
-return refuse(validate55, instancePath+path115, 34);
+return refuse(validate55, instancePath+path129, 34);
 }
 }
 }
 else {
-return refuse(validate55, instancePath+path115, 1);
+return refuse(validate55, instancePath+path129, 1);
 }
 }
 }
@@ -14262,7 +14696,7 @@ if(data.type !== undefined){
 let data2 = data.type;
 if(true){
 if(isString(data2)){
-if(!pattern175.test(data2)){
+if(!pattern178.test(data2)){
 return refuse(validate55, instancePath+path0, 161);
 }
 }
@@ -14278,7 +14712,7 @@ let data3 = data.options;
 if(true){
 if(isArray(data3)){
 if(data3.length > 64){
-return refuse(validate55, instancePath+path155, 40);
+return refuse(validate55, instancePath+path169, 40);
 }
 else {
 const len0 = data3.length;
@@ -14286,12 +14720,12 @@ for(let i0=0; i0<len0; i0++){
 let data4 = data3[i0];
 if(true){
 if(isString(data4)){
-if(!pattern176.test(data4)){
-return refuse(validate55, instancePath+path192 + i0, 162);
+if(!pattern179.test(data4)){
+return refuse(validate55, instancePath+path206 + i0, 162);
 }
 }
 else {
-return refuse(validate55, instancePath+path192 + i0, 1);
+return refuse(validate55, instancePath+path206 + i0, 1);
 }
 }
 if(!true){
@@ -14301,7 +14735,7 @@ break;
 }
 }
 else {
-return refuse(validate55, instancePath+path155, 14);
+return refuse(validate55, instancePath+path169, 14);
 }
 }
 if(true){
@@ -14325,8 +14759,8 @@ return errors === 0;
 
 export const params_mysqlDatabase = validate56;
 const schema66 = {};
-const pattern177 = new RegExp("^[^\\n\\r\\t\\0]*$", "u");
-const pattern178 = new RegExp("^[a-z0-9_]{1,64}$", "u");
+const pattern180 = new RegExp("^[^\\n\\r\\t\\0]*$", "u");
+const pattern181 = new RegExp("^[a-z0-9_]{1,64}$", "u");
 
 function validate56(data, {instancePath=""}={}){
 let vErrors = null;
@@ -14349,7 +14783,7 @@ if(data.name !== undefined){
 let data0 = data.name;
 if(true){
 if(isString(data0)){
-if(!pattern177.test(data0)){
+if(!pattern180.test(data0)){
 return refuse(validate56, instancePath+path22, 163);
 }
 else {
@@ -14375,12 +14809,12 @@ if(data.characterSet !== undefined){
 let data1 = data.characterSet;
 if(true){
 if(isString(data1)){
-if(!pattern178.test(data1)){
-return refuse(validate56, instancePath+path273, 164);
+if(!pattern181.test(data1)){
+return refuse(validate56, instancePath+path286, 164);
 }
 }
 else {
-return refuse(validate56, instancePath+path273, 1);
+return refuse(validate56, instancePath+path286, 1);
 }
 }
 }
@@ -14391,12 +14825,12 @@ if(data.collation !== undefined){
 let data2 = data.collation;
 if(true){
 if(isString(data2)){
-if(!pattern178.test(data2)){
-return refuse(validate56, instancePath+path274, 164);
+if(!pattern181.test(data2)){
+return refuse(validate56, instancePath+path287, 164);
 }
 }
 else {
-return refuse(validate56, instancePath+path274, 1);
+return refuse(validate56, instancePath+path287, 1);
 }
 }
 }
@@ -14409,7 +14843,7 @@ if(true){
 if(isTable(data3)){
 for(const key1 in data3){
 if(!(((key1 === "host") || (key1 === "port")) || (key1 === "optionFile"))){
-return refuse(validate56, instancePath+path205, 0);
+return refuse(validate56, instancePath+path219, 0);
 break;
 }
 }
@@ -14419,16 +14853,16 @@ let data4 = data3.host;
 if(true){
 if(isString(data4)){
 if(isLonger(data4, 255)){
-return refuse(validate56, instancePath+path275, 42);
+return refuse(validate56, instancePath+path288, 42);
 }
 else {
 if(data4.length < 1){
-return refuse(validate56, instancePath+path275, 21);
+return refuse(validate56, instancePath+path288, 21);
 }
 }
 }
 else {
-return refuse(validate56, instancePath+path275, 1);
+return refuse(validate56, instancePath+path288, 1);
 }
 }
 }
@@ -14438,16 +14872,16 @@ if(true){
 if(data3.port !== undefined){
 let data5 = data3.port;
 if(!(isInteger(data5))){
-return refuse(validate56, instancePath+path276, 3);
+return refuse(validate56, instancePath+path289, 3);
 }
 if(true){
 if(isNumber(data5)){
 if(data5 > 65535 || isNaN(data5)){
-return refuse(validate56, instancePath+path276, 43);
+return refuse(validate56, instancePath+path289, 43);
 }
 else {
 if(data5 < 1 || isNaN(data5)){
-return refuse(validate56, instancePath+path276, 5);
+return refuse(validate56, instancePath+path289, 5);
 }
 }
 }
@@ -14460,17 +14894,17 @@ if(data3.optionFile !== undefined){
 let data6 = data3.optionFile;
 if(true){
 if(isString(data6)){
-if(!pattern43.test(data6)){
-return refuse(validate56, instancePath+path277, 70);
+if(!pattern46.test(data6)){
+return refuse(validate56, instancePath+path290, 71);
 }
 else {
 if(isLonger(data6, 4096)){
-return refuse(validate56, instancePath+path277, 34);
+return refuse(validate56, instancePath+path290, 34);
 }
 }
 }
 else {
-return refuse(validate56, instancePath+path277, 1);
+return refuse(validate56, instancePath+path290, 1);
 }
 }
 }
@@ -14481,7 +14915,7 @@ else {
 }
 }
 else {
-return refuse(validate56, instancePath+path205, 18);
+return refuse(validate56, instancePath+path219, 18);
 }
 }
 }
@@ -14503,8 +14937,8 @@ return errors === 0;
 
 export const params_mysqlGrant = validate57;
 const schema67 = {};
-const pattern182 = new RegExp("^[a-z0-9%_.:/-]{1,255}$", "u");
-const pattern185 = new RegExp("^(?!USAGE$|GRANT OPTION$|ALL )[A-Z_]+( [A-Z]+){0,3}$", "u");
+const pattern185 = new RegExp("^[a-z0-9%_.:/-]{1,255}$", "u");
+const pattern188 = new RegExp("^(?!USAGE$|GRANT OPTION$|ALL )[A-Z_]+( [A-Z]+){0,3}$", "u");
 
 function validate57(data, {instancePath=""}={}){
 let vErrors = null;
@@ -14530,22 +14964,22 @@ if(data.user !== undefined){
 let data0 = data.user;
 if(true){
 if(isString(data0)){
-if(!pattern177.test(data0)){
-return refuse(validate57, instancePath+path154, 163);
+if(!pattern180.test(data0)){
+return refuse(validate57, instancePath+path168, 163);
 }
 else {
 if(isLonger(data0, 80)){
-return refuse(validate57, instancePath+path154, 165);
+return refuse(validate57, instancePath+path168, 165);
 }
 else {
 if(data0.length < 1){
-return refuse(validate57, instancePath+path154, 21);
+return refuse(validate57, instancePath+path168, 21);
 }
 }
 }
 }
 else {
-return refuse(validate57, instancePath+path154, 1);
+return refuse(validate57, instancePath+path168, 1);
 }
 }
 }
@@ -14555,12 +14989,12 @@ if(true){
 let data1 = data.from;
 if(true){
 if(isString(data1)){
-if(!pattern182.test(data1)){
-return refuse(validate57, instancePath+path165, 166);
+if(!pattern185.test(data1)){
+return refuse(validate57, instancePath+path179, 166);
 }
 }
 else {
-return refuse(validate57, instancePath+path165, 1);
+return refuse(validate57, instancePath+path179, 1);
 }
 }
 if(true){
@@ -14568,22 +15002,22 @@ if(data.database !== undefined){
 let data2 = data.database;
 if(true){
 if(isString(data2)){
-if(!pattern177.test(data2)){
-return refuse(validate57, instancePath+path278, 163);
+if(!pattern180.test(data2)){
+return refuse(validate57, instancePath+path291, 163);
 }
 else {
 if(isLonger(data2, 64)){
-return refuse(validate57, instancePath+path278, 20);
+return refuse(validate57, instancePath+path291, 20);
 }
 else {
 if(data2.length < 1){
-return refuse(validate57, instancePath+path278, 21);
+return refuse(validate57, instancePath+path291, 21);
 }
 }
 }
 }
 else {
-return refuse(validate57, instancePath+path278, 1);
+return refuse(validate57, instancePath+path291, 1);
 }
 }
 }
@@ -14594,22 +15028,22 @@ if(data.table !== undefined){
 let data3 = data.table;
 if(true){
 if(isString(data3)){
-if(!pattern177.test(data3)){
-return refuse(validate57, instancePath+path279, 163);
+if(!pattern180.test(data3)){
+return refuse(validate57, instancePath+path292, 163);
 }
 else {
 if(isLonger(data3, 64)){
-return refuse(validate57, instancePath+path279, 20);
+return refuse(validate57, instancePath+path292, 20);
 }
 else {
 if(data3.length < 1){
-return refuse(validate57, instancePath+path279, 21);
+return refuse(validate57, instancePath+path292, 21);
 }
 }
 }
 }
 else {
-return refuse(validate57, instancePath+path279, 1);
+return refuse(validate57, instancePath+path292, 1);
 }
 }
 }
@@ -14621,11 +15055,11 @@ let data4 = data.privileges;
 if(true){
 if(isArray(data4)){
 if(data4.length > 100){
-return refuse(validate57, instancePath+path280, 86);
+return refuse(validate57, instancePath+path293, 68);
 }
 else {
 if(data4.length < 1){
-return refuse(validate57, instancePath+path280, 41);
+return refuse(validate57, instancePath+path293, 41);
 }
 else {
 const len0 = data4.length;
@@ -14633,12 +15067,12 @@ for(let i0=0; i0<len0; i0++){
 let data5 = data4[i0];
 if(true){
 if(isString(data5)){
-if(!pattern185.test(data5)){
-return refuse(validate57, instancePath+path281 + i0, 167);
+if(!pattern188.test(data5)){
+return refuse(validate57, instancePath+path294 + i0, 167);
 }
 }
 else {
-return refuse(validate57, instancePath+path281 + i0, 1);
+return refuse(validate57, instancePath+path294 + i0, 1);
 }
 }
 if(!true){
@@ -14649,7 +15083,7 @@ break;
 }
 }
 else {
-return refuse(validate57, instancePath+path280, 14);
+return refuse(validate57, instancePath+path293, 14);
 }
 }
 }
@@ -14662,7 +15096,7 @@ if(true){
 if(isTable(data6)){
 for(const key1 in data6){
 if(!(((key1 === "host") || (key1 === "port")) || (key1 === "optionFile"))){
-return refuse(validate57, instancePath+path205, 0);
+return refuse(validate57, instancePath+path219, 0);
 break;
 }
 }
@@ -14672,16 +15106,16 @@ let data7 = data6.host;
 if(true){
 if(isString(data7)){
 if(isLonger(data7, 255)){
-return refuse(validate57, instancePath+path275, 42);
+return refuse(validate57, instancePath+path288, 42);
 }
 else {
 if(data7.length < 1){
-return refuse(validate57, instancePath+path275, 21);
+return refuse(validate57, instancePath+path288, 21);
 }
 }
 }
 else {
-return refuse(validate57, instancePath+path275, 1);
+return refuse(validate57, instancePath+path288, 1);
 }
 }
 }
@@ -14691,16 +15125,16 @@ if(true){
 if(data6.port !== undefined){
 let data8 = data6.port;
 if(!(isInteger(data8))){
-return refuse(validate57, instancePath+path276, 3);
+return refuse(validate57, instancePath+path289, 3);
 }
 if(true){
 if(isNumber(data8)){
 if(data8 > 65535 || isNaN(data8)){
-return refuse(validate57, instancePath+path276, 43);
+return refuse(validate57, instancePath+path289, 43);
 }
 else {
 if(data8 < 1 || isNaN(data8)){
-return refuse(validate57, instancePath+path276, 5);
+return refuse(validate57, instancePath+path289, 5);
 }
 }
 }
@@ -14713,17 +15147,17 @@ if(data6.optionFile !== undefined){
 let data9 = data6.optionFile;
 if(true){
 if(isString(data9)){
-if(!pattern43.test(data9)){
-return refuse(validate57, instancePath+path277, 70);
+if(!pattern46.test(data9)){
+return refuse(validate57, instancePath+path290, 71);
 }
 else {
 if(isLonger(data9, 4096)){
-return refuse(validate57, instancePath+path277, 34);
+return refuse(validate57, instancePath+path290, 34);
 }
 }
 }
 else {
-return refuse(validate57, instancePath+path277, 1);
+return refuse(validate57, instancePath+path290, 1);
 }
 }
 }
@@ -14734,7 +15168,7 @@ else {
 }
 }
 else {
-return refuse(validate57, instancePath+path205, 18);
+return refuse(validate57, instancePath+path219, 18);
 }
 }
 }
@@ -14783,7 +15217,7 @@ if(data.name !== undefined){
 let data0 = data.name;
 if(true){
 if(isString(data0)){
-if(!pattern177.test(data0)){
+if(!pattern180.test(data0)){
 return refuse(validate58, instancePath+path22, 163);
 }
 else {
@@ -14808,12 +15242,12 @@ if(true){
 let data1 = data.from;
 if(true){
 if(isString(data1)){
-if(!pattern182.test(data1)){
-return refuse(validate58, instancePath+path165, 166);
+if(!pattern185.test(data1)){
+return refuse(validate58, instancePath+path179, 166);
 }
 }
 else {
-return refuse(validate58, instancePath+path165, 1);
+return refuse(validate58, instancePath+path179, 1);
 }
 }
 if(true){
@@ -14822,16 +15256,16 @@ let data2 = data.password;
 if(true){
 if(isString(data2)){
 if(isLonger(data2, 256)){
-return refuse(validate58, instancePath+path68, 50);
+return refuse(validate58, instancePath+path69, 50);
 }
 else {
 if(data2.length < 1){
-return refuse(validate58, instancePath+path68, 21);
+return refuse(validate58, instancePath+path69, 21);
 }
 }
 }
 else {
-return refuse(validate58, instancePath+path68, 1);
+return refuse(validate58, instancePath+path69, 1);
 }
 }
 }
@@ -14841,10 +15275,10 @@ if(true){
 if(data.socket !== undefined){
 let data3 = data.socket;
 if(typeof data3 !== "boolean"){
-return refuse(validate58, instancePath+path282, 28);
+return refuse(validate58, instancePath+path295, 28);
 }
 if(true !== data3){
-return refuse(validate58, instancePath+path282, 2);
+return refuse(validate58, instancePath+path295, 2);
 }
 }
 else {
@@ -14856,7 +15290,7 @@ if(true){
 if(isTable(data4)){
 for(const key1 in data4){
 if(!(((key1 === "host") || (key1 === "port")) || (key1 === "optionFile"))){
-return refuse(validate58, instancePath+path205, 0);
+return refuse(validate58, instancePath+path219, 0);
 break;
 }
 }
@@ -14866,16 +15300,16 @@ let data5 = data4.host;
 if(true){
 if(isString(data5)){
 if(isLonger(data5, 255)){
-return refuse(validate58, instancePath+path275, 42);
+return refuse(validate58, instancePath+path288, 42);
 }
 else {
 if(data5.length < 1){
-return refuse(validate58, instancePath+path275, 21);
+return refuse(validate58, instancePath+path288, 21);
 }
 }
 }
 else {
-return refuse(validate58, instancePath+path275, 1);
+return refuse(validate58, instancePath+path288, 1);
 }
 }
 }
@@ -14885,16 +15319,16 @@ if(true){
 if(data4.port !== undefined){
 let data6 = data4.port;
 if(!(isInteger(data6))){
-return refuse(validate58, instancePath+path276, 3);
+return refuse(validate58, instancePath+path289, 3);
 }
 if(true){
 if(isNumber(data6)){
 if(data6 > 65535 || isNaN(data6)){
-return refuse(validate58, instancePath+path276, 43);
+return refuse(validate58, instancePath+path289, 43);
 }
 else {
 if(data6 < 1 || isNaN(data6)){
-return refuse(validate58, instancePath+path276, 5);
+return refuse(validate58, instancePath+path289, 5);
 }
 }
 }
@@ -14907,17 +15341,17 @@ if(data4.optionFile !== undefined){
 let data7 = data4.optionFile;
 if(true){
 if(isString(data7)){
-if(!pattern43.test(data7)){
-return refuse(validate58, instancePath+path277, 70);
+if(!pattern46.test(data7)){
+return refuse(validate58, instancePath+path290, 71);
 }
 else {
 if(isLonger(data7, 4096)){
-return refuse(validate58, instancePath+path277, 34);
+return refuse(validate58, instancePath+path290, 34);
 }
 }
 }
 else {
-return refuse(validate58, instancePath+path277, 1);
+return refuse(validate58, instancePath+path290, 1);
 }
 }
 }
@@ -14928,7 +15362,7 @@ else {
 }
 }
 else {
-return refuse(validate58, instancePath+path205, 18);
+return refuse(validate58, instancePath+path219, 18);
 }
 }
 }
@@ -14951,8 +15385,8 @@ return errors === 0;
 
 export const params_package = validate59;
 const schema69 = {"properties":{"name":0,"version":0,"atLeast":0,"newest":0,"absent":0,"replaces":0,"recommends":0,"hold":0,"start":0}};
-const pattern190 = new RegExp("^([A-Za-z0-9][\\w+.-]*[\\w+.]|[A-Z])(:[a-z0-9_]+)?$", "u");
-const pattern191 = new RegExp("^[A-Za-z0-9._+~^:-]+$", "u");
+const pattern193 = new RegExp("^([A-Za-z0-9][\\w+.-]*[\\w+.]|[A-Z])(:[a-z0-9_]+)?$", "u");
+const pattern194 = new RegExp("^[A-Za-z0-9._+~^:-]+$", "u");
 
 function validate59(data, {instancePath=""}={}){
 let vErrors = null;
@@ -14978,7 +15412,7 @@ if(data.name !== undefined){
 let data0 = data.name;
 if(true){
 if(isString(data0)){
-if(!pattern190.test(data0)){
+if(!pattern193.test(data0)){
 return refuse(validate59, instancePath+path22, 168);
 }
 else {
@@ -14999,7 +15433,7 @@ if(data.version !== undefined){
 let data1 = data.version;
 if(true){
 if(isString(data1)){
-if(!pattern191.test(data1)){
+if(!pattern194.test(data1)){
 return refuse(validate59, instancePath+path23, 169);
 }
 else {
@@ -15020,17 +15454,17 @@ if(data.atLeast !== undefined){
 let data2 = data.atLeast;
 if(true){
 if(isString(data2)){
-if(!pattern191.test(data2)){
-return refuse(validate59, instancePath+path150, 169);
+if(!pattern194.test(data2)){
+return refuse(validate59, instancePath+path164, 169);
 }
 else {
 if(isLonger(data2, 200)){
-return refuse(validate59, instancePath+path150, 25);
+return refuse(validate59, instancePath+path164, 25);
 }
 }
 }
 else {
-return refuse(validate59, instancePath+path150, 1);
+return refuse(validate59, instancePath+path164, 1);
 }
 }
 }
@@ -15058,7 +15492,7 @@ let data5 = data.replaces;
 if(true){
 if(isArray(data5)){
 if(data5.length > 100){
-return refuse(validate59, instancePath+path283, 86);
+return refuse(validate59, instancePath+path296, 68);
 }
 else {
 const len0 = data5.length;
@@ -15066,17 +15500,17 @@ for(let i0=0; i0<len0; i0++){
 let data6 = data5[i0];
 if(true){
 if(isString(data6)){
-if(!pattern190.test(data6)){
-return refuse(validate59, instancePath+path284 + i0, 168);
+if(!pattern193.test(data6)){
+return refuse(validate59, instancePath+path297 + i0, 168);
 }
 else {
 if(isLonger(data6, 200)){
-return refuse(validate59, instancePath+path284 + i0, 25);
+return refuse(validate59, instancePath+path297 + i0, 25);
 }
 }
 }
 else {
-return refuse(validate59, instancePath+path284 + i0, 1);
+return refuse(validate59, instancePath+path297 + i0, 1);
 }
 }
 if(!true){
@@ -15086,7 +15520,7 @@ break;
 }
 }
 else {
-return refuse(validate59, instancePath+path283, 14);
+return refuse(validate59, instancePath+path296, 14);
 }
 }
 }
@@ -15133,8 +15567,8 @@ return errors === 0;
 
 export const params_packageUpdates = validate60;
 const schema70 = {};
-const pattern194 = new RegExp("^[A-Za-z0-9][\\w+.-]{0,199}$", "u");
-const pattern195 = new RegExp("^[A-Za-z0-9][\\w+.-]*$", "u");
+const pattern197 = new RegExp("^[A-Za-z0-9][\\w+.-]{0,199}$", "u");
+const pattern198 = new RegExp("^[A-Za-z0-9][\\w+.-]*$", "u");
 
 function validate60(data, {instancePath=""}={}){
 let vErrors = null;
@@ -15156,10 +15590,10 @@ break;
 if(true){
 let data0 = data.only;
 if(!isString(data0)){
-return refuse(validate60, instancePath+path285, 1);
+return refuse(validate60, instancePath+path298, 1);
 }
 if(!((data0 === "all") || (data0 === "security"))){
-return refuse(validate60, instancePath+path285, 49);
+return refuse(validate60, instancePath+path298, 49);
 }
 if(true){
 if(data.packages !== undefined){
@@ -15175,7 +15609,7 @@ for(let i0=0; i0<len0; i0++){
 let data2 = data1[i0];
 if(true){
 if(isString(data2)){
-if(!pattern194.test(data2)){
+if(!pattern197.test(data2)){
 return refuse(validate60, instancePath+path50 + i0, 170);
 }
 }
@@ -15201,7 +15635,7 @@ let data3 = data.except;
 if(true){
 if(isArray(data3)){
 if(data3.length > 1000){
-return refuse(validate60, instancePath+path206, 30);
+return refuse(validate60, instancePath+path220, 30);
 }
 else {
 const len1 = data3.length;
@@ -15209,17 +15643,17 @@ for(let i1=0; i1<len1; i1++){
 let data4 = data3[i1];
 if(true){
 if(isString(data4)){
-if(!pattern195.test(data4)){
-return refuse(validate60, instancePath+path207 + i1, 171);
+if(!pattern198.test(data4)){
+return refuse(validate60, instancePath+path221 + i1, 171);
 }
 else {
 if(isLonger(data4, 200)){
-return refuse(validate60, instancePath+path207 + i1, 25);
+return refuse(validate60, instancePath+path221 + i1, 25);
 }
 }
 }
 else {
-return refuse(validate60, instancePath+path207 + i1, 1);
+return refuse(validate60, instancePath+path221 + i1, 1);
 }
 }
 if(!true){
@@ -15229,7 +15663,7 @@ break;
 }
 }
 else {
-return refuse(validate60, instancePath+path206, 14);
+return refuse(validate60, instancePath+path220, 14);
 }
 }
 }
@@ -15246,7 +15680,7 @@ return errors === 0;
 
 export const params_postgresDatabase = validate61;
 const schema71 = {};
-const pattern198 = new RegExp("^[A-Z][A-Z0-9_]{1,20}$", "u");
+const pattern201 = new RegExp("^[A-Z][A-Z0-9_]{1,20}$", "u");
 
 function validate61(data, {instancePath=""}={}){
 let vErrors = null;
@@ -15269,7 +15703,7 @@ if(data.name !== undefined){
 let data0 = data.name;
 if(true){
 if(isString(data0)){
-if(!pattern86.test(data0)){
+if(!pattern89.test(data0)){
 return refuse(validate61, instancePath+path22, 106);
 }
 else {
@@ -15295,22 +15729,22 @@ if(data.owner !== undefined){
 let data1 = data.owner;
 if(true){
 if(isString(data1)){
-if(!pattern86.test(data1)){
-return refuse(validate61, instancePath+path144, 106);
+if(!pattern89.test(data1)){
+return refuse(validate61, instancePath+path158, 106);
 }
 else {
 if(isLonger(data1, 63)){
-return refuse(validate61, instancePath+path144, 172);
+return refuse(validate61, instancePath+path158, 172);
 }
 else {
 if(data1.length < 1){
-return refuse(validate61, instancePath+path144, 21);
+return refuse(validate61, instancePath+path158, 21);
 }
 }
 }
 }
 else {
-return refuse(validate61, instancePath+path144, 1);
+return refuse(validate61, instancePath+path158, 1);
 }
 }
 }
@@ -15329,12 +15763,12 @@ if(data.encoding !== undefined){
 let data3 = data.encoding;
 if(true){
 if(isString(data3)){
-if(!pattern198.test(data3)){
-return refuse(validate61, instancePath+path208, 173);
+if(!pattern201.test(data3)){
+return refuse(validate61, instancePath+path222, 173);
 }
 }
 else {
-return refuse(validate61, instancePath+path208, 1);
+return refuse(validate61, instancePath+path222, 1);
 }
 }
 }
@@ -15345,22 +15779,22 @@ if(data.locale !== undefined){
 let data4 = data.locale;
 if(true){
 if(isString(data4)){
-if(!pattern86.test(data4)){
-return refuse(validate61, instancePath+path286, 106);
+if(!pattern89.test(data4)){
+return refuse(validate61, instancePath+path299, 106);
 }
 else {
 if(isLonger(data4, 63)){
-return refuse(validate61, instancePath+path286, 172);
+return refuse(validate61, instancePath+path299, 172);
 }
 else {
 if(data4.length < 1){
-return refuse(validate61, instancePath+path286, 21);
+return refuse(validate61, instancePath+path299, 21);
 }
 }
 }
 }
 else {
-return refuse(validate61, instancePath+path286, 1);
+return refuse(validate61, instancePath+path299, 1);
 }
 }
 }
@@ -15373,7 +15807,7 @@ if(true){
 if(isTable(data5)){
 for(const key1 in data5){
 if(!(((((((key1 === "host") || (key1 === "port")) || (key1 === "user")) || (key1 === "passwordFile")) || (key1 === "sslMode")) || (key1 === "authority")) || (key1 === "service"))){
-return refuse(validate61, instancePath+path205, 0);
+return refuse(validate61, instancePath+path219, 0);
 break;
 }
 }
@@ -15383,16 +15817,16 @@ let data6 = data5.host;
 if(true){
 if(isString(data6)){
 if(isLonger(data6, 255)){
-return refuse(validate61, instancePath+path275, 42);
+return refuse(validate61, instancePath+path288, 42);
 }
 else {
 if(data6.length < 1){
-return refuse(validate61, instancePath+path275, 21);
+return refuse(validate61, instancePath+path288, 21);
 }
 }
 }
 else {
-return refuse(validate61, instancePath+path275, 1);
+return refuse(validate61, instancePath+path288, 1);
 }
 }
 }
@@ -15402,16 +15836,16 @@ if(true){
 if(data5.port !== undefined){
 let data7 = data5.port;
 if(!(isInteger(data7))){
-return refuse(validate61, instancePath+path276, 3);
+return refuse(validate61, instancePath+path289, 3);
 }
 if(true){
 if(isNumber(data7)){
 if(data7 > 65535 || isNaN(data7)){
-return refuse(validate61, instancePath+path276, 43);
+return refuse(validate61, instancePath+path289, 43);
 }
 else {
 if(data7 < 1 || isNaN(data7)){
-return refuse(validate61, instancePath+path276, 5);
+return refuse(validate61, instancePath+path289, 5);
 }
 }
 }
@@ -15424,22 +15858,22 @@ if(data5.user !== undefined){
 let data8 = data5.user;
 if(true){
 if(isString(data8)){
-if(!pattern86.test(data8)){
-return refuse(validate61, instancePath+path287, 106);
+if(!pattern89.test(data8)){
+return refuse(validate61, instancePath+path300, 106);
 }
 else {
 if(isLonger(data8, 63)){
-return refuse(validate61, instancePath+path287, 172);
+return refuse(validate61, instancePath+path300, 172);
 }
 else {
 if(data8.length < 1){
-return refuse(validate61, instancePath+path287, 21);
+return refuse(validate61, instancePath+path300, 21);
 }
 }
 }
 }
 else {
-return refuse(validate61, instancePath+path287, 1);
+return refuse(validate61, instancePath+path300, 1);
 }
 }
 }
@@ -15450,17 +15884,17 @@ if(data5.passwordFile !== undefined){
 let data9 = data5.passwordFile;
 if(true){
 if(isString(data9)){
-if(!pattern43.test(data9)){
-return refuse(validate61, instancePath+path288, 70);
+if(!pattern46.test(data9)){
+return refuse(validate61, instancePath+path301, 71);
 }
 else {
 if(isLonger(data9, 4096)){
-return refuse(validate61, instancePath+path288, 34);
+return refuse(validate61, instancePath+path301, 34);
 }
 }
 }
 else {
-return refuse(validate61, instancePath+path288, 1);
+return refuse(validate61, instancePath+path301, 1);
 }
 }
 }
@@ -15470,10 +15904,10 @@ if(true){
 if(data5.sslMode !== undefined){
 let data10 = data5.sslMode;
 if(!isString(data10)){
-return refuse(validate61, instancePath+path289, 1);
+return refuse(validate61, instancePath+path302, 1);
 }
 if(!(((((data10 === "disable") || (data10 === "prefer")) || (data10 === "require")) || (data10 === "verify-ca")) || (data10 === "verify-full"))){
-return refuse(validate61, instancePath+path289, 49);
+return refuse(validate61, instancePath+path302, 49);
 }
 }
 else {
@@ -15483,17 +15917,17 @@ if(data5.authority !== undefined){
 let data11 = data5.authority;
 if(true){
 if(isString(data11)){
-if(!pattern43.test(data11)){
-return refuse(validate61, instancePath+path290, 70);
+if(!pattern46.test(data11)){
+return refuse(validate61, instancePath+path303, 71);
 }
 else {
 if(isLonger(data11, 4096)){
-return refuse(validate61, instancePath+path290, 34);
+return refuse(validate61, instancePath+path303, 34);
 }
 }
 }
 else {
-return refuse(validate61, instancePath+path290, 1);
+return refuse(validate61, instancePath+path303, 1);
 }
 }
 }
@@ -15504,22 +15938,22 @@ if(data5.service !== undefined){
 let data12 = data5.service;
 if(true){
 if(isString(data12)){
-if(!pattern86.test(data12)){
-return refuse(validate61, instancePath+path291, 106);
+if(!pattern89.test(data12)){
+return refuse(validate61, instancePath+path304, 106);
 }
 else {
 if(isLonger(data12, 63)){
-return refuse(validate61, instancePath+path291, 172);
+return refuse(validate61, instancePath+path304, 172);
 }
 else {
 if(data12.length < 1){
-return refuse(validate61, instancePath+path291, 21);
+return refuse(validate61, instancePath+path304, 21);
 }
 }
 }
 }
 else {
-return refuse(validate61, instancePath+path291, 1);
+return refuse(validate61, instancePath+path304, 1);
 }
 }
 }
@@ -15534,7 +15968,7 @@ else {
 }
 }
 else {
-return refuse(validate61, instancePath+path205, 18);
+return refuse(validate61, instancePath+path219, 18);
 }
 }
 }
@@ -15580,7 +16014,7 @@ if(data.name !== undefined){
 let data0 = data.name;
 if(true){
 if(isString(data0)){
-if(!pattern86.test(data0)){
+if(!pattern89.test(data0)){
 return refuse(validate62, instancePath+path22, 106);
 }
 else {
@@ -15606,22 +16040,22 @@ if(data.database !== undefined){
 let data1 = data.database;
 if(true){
 if(isString(data1)){
-if(!pattern86.test(data1)){
-return refuse(validate62, instancePath+path278, 106);
+if(!pattern89.test(data1)){
+return refuse(validate62, instancePath+path291, 106);
 }
 else {
 if(isLonger(data1, 63)){
-return refuse(validate62, instancePath+path278, 172);
+return refuse(validate62, instancePath+path291, 172);
 }
 else {
 if(data1.length < 1){
-return refuse(validate62, instancePath+path278, 21);
+return refuse(validate62, instancePath+path291, 21);
 }
 }
 }
 }
 else {
-return refuse(validate62, instancePath+path278, 1);
+return refuse(validate62, instancePath+path291, 1);
 }
 }
 }
@@ -15632,7 +16066,7 @@ if(data.version !== undefined){
 let data2 = data.version;
 if(true){
 if(isString(data2)){
-if(!pattern86.test(data2)){
+if(!pattern89.test(data2)){
 return refuse(validate62, instancePath+path23, 106);
 }
 else {
@@ -15660,7 +16094,7 @@ if(true){
 if(isTable(data3)){
 for(const key1 in data3){
 if(!(((((((key1 === "host") || (key1 === "port")) || (key1 === "user")) || (key1 === "passwordFile")) || (key1 === "sslMode")) || (key1 === "authority")) || (key1 === "service"))){
-return refuse(validate62, instancePath+path205, 0);
+return refuse(validate62, instancePath+path219, 0);
 break;
 }
 }
@@ -15670,16 +16104,16 @@ let data4 = data3.host;
 if(true){
 if(isString(data4)){
 if(isLonger(data4, 255)){
-return refuse(validate62, instancePath+path275, 42);
+return refuse(validate62, instancePath+path288, 42);
 }
 else {
 if(data4.length < 1){
-return refuse(validate62, instancePath+path275, 21);
+return refuse(validate62, instancePath+path288, 21);
 }
 }
 }
 else {
-return refuse(validate62, instancePath+path275, 1);
+return refuse(validate62, instancePath+path288, 1);
 }
 }
 }
@@ -15689,16 +16123,16 @@ if(true){
 if(data3.port !== undefined){
 let data5 = data3.port;
 if(!(isInteger(data5))){
-return refuse(validate62, instancePath+path276, 3);
+return refuse(validate62, instancePath+path289, 3);
 }
 if(true){
 if(isNumber(data5)){
 if(data5 > 65535 || isNaN(data5)){
-return refuse(validate62, instancePath+path276, 43);
+return refuse(validate62, instancePath+path289, 43);
 }
 else {
 if(data5 < 1 || isNaN(data5)){
-return refuse(validate62, instancePath+path276, 5);
+return refuse(validate62, instancePath+path289, 5);
 }
 }
 }
@@ -15711,22 +16145,22 @@ if(data3.user !== undefined){
 let data6 = data3.user;
 if(true){
 if(isString(data6)){
-if(!pattern86.test(data6)){
-return refuse(validate62, instancePath+path287, 106);
+if(!pattern89.test(data6)){
+return refuse(validate62, instancePath+path300, 106);
 }
 else {
 if(isLonger(data6, 63)){
-return refuse(validate62, instancePath+path287, 172);
+return refuse(validate62, instancePath+path300, 172);
 }
 else {
 if(data6.length < 1){
-return refuse(validate62, instancePath+path287, 21);
+return refuse(validate62, instancePath+path300, 21);
 }
 }
 }
 }
 else {
-return refuse(validate62, instancePath+path287, 1);
+return refuse(validate62, instancePath+path300, 1);
 }
 }
 }
@@ -15737,17 +16171,17 @@ if(data3.passwordFile !== undefined){
 let data7 = data3.passwordFile;
 if(true){
 if(isString(data7)){
-if(!pattern43.test(data7)){
-return refuse(validate62, instancePath+path288, 70);
+if(!pattern46.test(data7)){
+return refuse(validate62, instancePath+path301, 71);
 }
 else {
 if(isLonger(data7, 4096)){
-return refuse(validate62, instancePath+path288, 34);
+return refuse(validate62, instancePath+path301, 34);
 }
 }
 }
 else {
-return refuse(validate62, instancePath+path288, 1);
+return refuse(validate62, instancePath+path301, 1);
 }
 }
 }
@@ -15757,10 +16191,10 @@ if(true){
 if(data3.sslMode !== undefined){
 let data8 = data3.sslMode;
 if(!isString(data8)){
-return refuse(validate62, instancePath+path289, 1);
+return refuse(validate62, instancePath+path302, 1);
 }
 if(!(((((data8 === "disable") || (data8 === "prefer")) || (data8 === "require")) || (data8 === "verify-ca")) || (data8 === "verify-full"))){
-return refuse(validate62, instancePath+path289, 49);
+return refuse(validate62, instancePath+path302, 49);
 }
 }
 else {
@@ -15770,17 +16204,17 @@ if(data3.authority !== undefined){
 let data9 = data3.authority;
 if(true){
 if(isString(data9)){
-if(!pattern43.test(data9)){
-return refuse(validate62, instancePath+path290, 70);
+if(!pattern46.test(data9)){
+return refuse(validate62, instancePath+path303, 71);
 }
 else {
 if(isLonger(data9, 4096)){
-return refuse(validate62, instancePath+path290, 34);
+return refuse(validate62, instancePath+path303, 34);
 }
 }
 }
 else {
-return refuse(validate62, instancePath+path290, 1);
+return refuse(validate62, instancePath+path303, 1);
 }
 }
 }
@@ -15791,22 +16225,22 @@ if(data3.service !== undefined){
 let data10 = data3.service;
 if(true){
 if(isString(data10)){
-if(!pattern86.test(data10)){
-return refuse(validate62, instancePath+path291, 106);
+if(!pattern89.test(data10)){
+return refuse(validate62, instancePath+path304, 106);
 }
 else {
 if(isLonger(data10, 63)){
-return refuse(validate62, instancePath+path291, 172);
+return refuse(validate62, instancePath+path304, 172);
 }
 else {
 if(data10.length < 1){
-return refuse(validate62, instancePath+path291, 21);
+return refuse(validate62, instancePath+path304, 21);
 }
 }
 }
 }
 else {
-return refuse(validate62, instancePath+path291, 1);
+return refuse(validate62, instancePath+path304, 1);
 }
 }
 }
@@ -15821,7 +16255,7 @@ else {
 }
 }
 else {
-return refuse(validate62, instancePath+path205, 18);
+return refuse(validate62, instancePath+path219, 18);
 }
 }
 }
@@ -15868,22 +16302,22 @@ if(data.user !== undefined){
 let data0 = data.user;
 if(true){
 if(isString(data0)){
-if(!pattern86.test(data0)){
-return refuse(validate63, instancePath+path154, 106);
+if(!pattern89.test(data0)){
+return refuse(validate63, instancePath+path168, 106);
 }
 else {
 if(isLonger(data0, 63)){
-return refuse(validate63, instancePath+path154, 172);
+return refuse(validate63, instancePath+path168, 172);
 }
 else {
 if(data0.length < 1){
-return refuse(validate63, instancePath+path154, 21);
+return refuse(validate63, instancePath+path168, 21);
 }
 }
 }
 }
 else {
-return refuse(validate63, instancePath+path154, 1);
+return refuse(validate63, instancePath+path168, 1);
 }
 }
 }
@@ -15893,10 +16327,10 @@ if(true){
 if(data.privilege !== undefined){
 let data1 = data.privilege;
 if(!isString(data1)){
-return refuse(validate63, instancePath+path292, 1);
+return refuse(validate63, instancePath+path305, 1);
 }
 if(!(((((((((((data1 === "CONNECT") || (data1 === "CREATE")) || (data1 === "TEMPORARY")) || (data1 === "USAGE")) || (data1 === "SELECT")) || (data1 === "INSERT")) || (data1 === "UPDATE")) || (data1 === "DELETE")) || (data1 === "TRUNCATE")) || (data1 === "REFERENCES")) || (data1 === "TRIGGER"))){
-return refuse(validate63, instancePath+path292, 49);
+return refuse(validate63, instancePath+path305, 49);
 }
 }
 else {
@@ -15905,10 +16339,10 @@ if(true){
 if(data.on !== undefined){
 let data2 = data.on;
 if(!isString(data2)){
-return refuse(validate63, instancePath+path293, 1);
+return refuse(validate63, instancePath+path306, 1);
 }
 if(!((((data2 === "database") || (data2 === "schema")) || (data2 === "tables")) || (data2 === "sequences"))){
-return refuse(validate63, instancePath+path293, 49);
+return refuse(validate63, instancePath+path306, 49);
 }
 }
 else {
@@ -15918,222 +16352,15 @@ if(data.database !== undefined){
 let data3 = data.database;
 if(true){
 if(isString(data3)){
-if(!pattern86.test(data3)){
-return refuse(validate63, instancePath+path278, 106);
-}
-else {
-if(isLonger(data3, 63)){
-return refuse(validate63, instancePath+path278, 172);
-}
-else {
-if(data3.length < 1){
-return refuse(validate63, instancePath+path278, 21);
-}
-}
-}
-}
-else {
-return refuse(validate63, instancePath+path278, 1);
-}
-}
-}
-else {
-}
-if(true){
-let data4 = data.schema;
-if(true){
-if(isString(data4)){
-if(!pattern86.test(data4)){
-return refuse(validate63, instancePath+path100, 106);
-}
-else {
-if(isLonger(data4, 63)){
-return refuse(validate63, instancePath+path100, 172);
-}
-else {
-if(data4.length < 1){
-return refuse(validate63, instancePath+path100, 21);
-}
-}
-}
-}
-else {
-return refuse(validate63, instancePath+path100, 1);
-}
-}
-if(true){
-if(data.role !== undefined){
-let data5 = data.role;
-if(true){
-if(isString(data5)){
-if(!pattern86.test(data5)){
-return refuse(validate63, instancePath+path294, 106);
-}
-else {
-if(isLonger(data5, 63)){
-return refuse(validate63, instancePath+path294, 172);
-}
-else {
-if(data5.length < 1){
-return refuse(validate63, instancePath+path294, 21);
-}
-}
-}
-}
-else {
-return refuse(validate63, instancePath+path294, 1);
-}
-}
-}
-else {
-}
-if(true){
-if(data.server !== undefined){
-let data6 = data.server;
-if(true){
-if(isTable(data6)){
-for(const key1 in data6){
-if(!(((((((key1 === "host") || (key1 === "port")) || (key1 === "user")) || (key1 === "passwordFile")) || (key1 === "sslMode")) || (key1 === "authority")) || (key1 === "service"))){
-return refuse(validate63, instancePath+path205, 0);
-break;
-}
-}
-if(true){
-if(data6.host !== undefined){
-let data7 = data6.host;
-if(true){
-if(isString(data7)){
-if(isLonger(data7, 255)){
-return refuse(validate63, instancePath+path275, 42);
-}
-else {
-if(data7.length < 1){
-return refuse(validate63, instancePath+path275, 21);
-}
-}
-}
-else {
-return refuse(validate63, instancePath+path275, 1);
-}
-}
-}
-else {
-}
-if(true){
-if(data6.port !== undefined){
-let data8 = data6.port;
-if(!(isInteger(data8))){
-return refuse(validate63, instancePath+path276, 3);
-}
-if(true){
-if(isNumber(data8)){
-if(data8 > 65535 || isNaN(data8)){
-return refuse(validate63, instancePath+path276, 43);
-}
-else {
-if(data8 < 1 || isNaN(data8)){
-return refuse(validate63, instancePath+path276, 5);
-}
-}
-}
-}
-}
-else {
-}
-if(true){
-if(data6.user !== undefined){
-let data9 = data6.user;
-if(true){
-if(isString(data9)){
-if(!pattern86.test(data9)){
-return refuse(validate63, instancePath+path287, 106);
-}
-else {
-if(isLonger(data9, 63)){
-return refuse(validate63, instancePath+path287, 172);
-}
-else {
-if(data9.length < 1){
-return refuse(validate63, instancePath+path287, 21);
-}
-}
-}
-}
-else {
-return refuse(validate63, instancePath+path287, 1);
-}
-}
-}
-else {
-}
-if(true){
-if(data6.passwordFile !== undefined){
-let data10 = data6.passwordFile;
-if(true){
-if(isString(data10)){
-if(!pattern43.test(data10)){
-return refuse(validate63, instancePath+path288, 70);
-}
-else {
-if(isLonger(data10, 4096)){
-return refuse(validate63, instancePath+path288, 34);
-}
-}
-}
-else {
-return refuse(validate63, instancePath+path288, 1);
-}
-}
-}
-else {
-}
-if(true){
-if(data6.sslMode !== undefined){
-let data11 = data6.sslMode;
-if(!isString(data11)){
-return refuse(validate63, instancePath+path289, 1);
-}
-if(!(((((data11 === "disable") || (data11 === "prefer")) || (data11 === "require")) || (data11 === "verify-ca")) || (data11 === "verify-full"))){
-return refuse(validate63, instancePath+path289, 49);
-}
-}
-else {
-}
-if(true){
-if(data6.authority !== undefined){
-let data12 = data6.authority;
-if(true){
-if(isString(data12)){
-if(!pattern43.test(data12)){
-return refuse(validate63, instancePath+path290, 70);
-}
-else {
-if(isLonger(data12, 4096)){
-return refuse(validate63, instancePath+path290, 34);
-}
-}
-}
-else {
-return refuse(validate63, instancePath+path290, 1);
-}
-}
-}
-else {
-}
-if(true){
-if(data6.service !== undefined){
-let data13 = data6.service;
-if(true){
-if(isString(data13)){
-if(!pattern86.test(data13)){
+if(!pattern89.test(data3)){
 return refuse(validate63, instancePath+path291, 106);
 }
 else {
-if(isLonger(data13, 63)){
+if(isLonger(data3, 63)){
 return refuse(validate63, instancePath+path291, 172);
 }
 else {
-if(data13.length < 1){
+if(data3.length < 1){
 return refuse(validate63, instancePath+path291, 21);
 }
 }
@@ -16146,6 +16373,213 @@ return refuse(validate63, instancePath+path291, 1);
 }
 else {
 }
+if(true){
+let data4 = data.schema;
+if(true){
+if(isString(data4)){
+if(!pattern89.test(data4)){
+return refuse(validate63, instancePath+path101, 106);
+}
+else {
+if(isLonger(data4, 63)){
+return refuse(validate63, instancePath+path101, 172);
+}
+else {
+if(data4.length < 1){
+return refuse(validate63, instancePath+path101, 21);
+}
+}
+}
+}
+else {
+return refuse(validate63, instancePath+path101, 1);
+}
+}
+if(true){
+if(data.role !== undefined){
+let data5 = data.role;
+if(true){
+if(isString(data5)){
+if(!pattern89.test(data5)){
+return refuse(validate63, instancePath+path307, 106);
+}
+else {
+if(isLonger(data5, 63)){
+return refuse(validate63, instancePath+path307, 172);
+}
+else {
+if(data5.length < 1){
+return refuse(validate63, instancePath+path307, 21);
+}
+}
+}
+}
+else {
+return refuse(validate63, instancePath+path307, 1);
+}
+}
+}
+else {
+}
+if(true){
+if(data.server !== undefined){
+let data6 = data.server;
+if(true){
+if(isTable(data6)){
+for(const key1 in data6){
+if(!(((((((key1 === "host") || (key1 === "port")) || (key1 === "user")) || (key1 === "passwordFile")) || (key1 === "sslMode")) || (key1 === "authority")) || (key1 === "service"))){
+return refuse(validate63, instancePath+path219, 0);
+break;
+}
+}
+if(true){
+if(data6.host !== undefined){
+let data7 = data6.host;
+if(true){
+if(isString(data7)){
+if(isLonger(data7, 255)){
+return refuse(validate63, instancePath+path288, 42);
+}
+else {
+if(data7.length < 1){
+return refuse(validate63, instancePath+path288, 21);
+}
+}
+}
+else {
+return refuse(validate63, instancePath+path288, 1);
+}
+}
+}
+else {
+}
+if(true){
+if(data6.port !== undefined){
+let data8 = data6.port;
+if(!(isInteger(data8))){
+return refuse(validate63, instancePath+path289, 3);
+}
+if(true){
+if(isNumber(data8)){
+if(data8 > 65535 || isNaN(data8)){
+return refuse(validate63, instancePath+path289, 43);
+}
+else {
+if(data8 < 1 || isNaN(data8)){
+return refuse(validate63, instancePath+path289, 5);
+}
+}
+}
+}
+}
+else {
+}
+if(true){
+if(data6.user !== undefined){
+let data9 = data6.user;
+if(true){
+if(isString(data9)){
+if(!pattern89.test(data9)){
+return refuse(validate63, instancePath+path300, 106);
+}
+else {
+if(isLonger(data9, 63)){
+return refuse(validate63, instancePath+path300, 172);
+}
+else {
+if(data9.length < 1){
+return refuse(validate63, instancePath+path300, 21);
+}
+}
+}
+}
+else {
+return refuse(validate63, instancePath+path300, 1);
+}
+}
+}
+else {
+}
+if(true){
+if(data6.passwordFile !== undefined){
+let data10 = data6.passwordFile;
+if(true){
+if(isString(data10)){
+if(!pattern46.test(data10)){
+return refuse(validate63, instancePath+path301, 71);
+}
+else {
+if(isLonger(data10, 4096)){
+return refuse(validate63, instancePath+path301, 34);
+}
+}
+}
+else {
+return refuse(validate63, instancePath+path301, 1);
+}
+}
+}
+else {
+}
+if(true){
+if(data6.sslMode !== undefined){
+let data11 = data6.sslMode;
+if(!isString(data11)){
+return refuse(validate63, instancePath+path302, 1);
+}
+if(!(((((data11 === "disable") || (data11 === "prefer")) || (data11 === "require")) || (data11 === "verify-ca")) || (data11 === "verify-full"))){
+return refuse(validate63, instancePath+path302, 49);
+}
+}
+else {
+}
+if(true){
+if(data6.authority !== undefined){
+let data12 = data6.authority;
+if(true){
+if(isString(data12)){
+if(!pattern46.test(data12)){
+return refuse(validate63, instancePath+path303, 71);
+}
+else {
+if(isLonger(data12, 4096)){
+return refuse(validate63, instancePath+path303, 34);
+}
+}
+}
+else {
+return refuse(validate63, instancePath+path303, 1);
+}
+}
+}
+else {
+}
+if(true){
+if(data6.service !== undefined){
+let data13 = data6.service;
+if(true){
+if(isString(data13)){
+if(!pattern89.test(data13)){
+return refuse(validate63, instancePath+path304, 106);
+}
+else {
+if(isLonger(data13, 63)){
+return refuse(validate63, instancePath+path304, 172);
+}
+else {
+if(data13.length < 1){
+return refuse(validate63, instancePath+path304, 21);
+}
+}
+}
+}
+else {
+return refuse(validate63, instancePath+path304, 1);
+}
+}
+}
+else {
+}
 }
 }
 }
@@ -16155,7 +16589,7 @@ else {
 }
 }
 else {
-return refuse(validate63, instancePath+path205, 18);
+return refuse(validate63, instancePath+path219, 18);
 }
 }
 }
@@ -16205,7 +16639,7 @@ if(data.name !== undefined){
 let data0 = data.name;
 if(true){
 if(isString(data0)){
-if(!pattern86.test(data0)){
+if(!pattern89.test(data0)){
 return refuse(validate64, instancePath+path22, 106);
 }
 else {
@@ -16232,16 +16666,16 @@ let data1 = data.password;
 if(true){
 if(isString(data1)){
 if(isLonger(data1, 1024)){
-return refuse(validate64, instancePath+path68, 39);
+return refuse(validate64, instancePath+path69, 39);
 }
 else {
 if(data1.length < 1){
-return refuse(validate64, instancePath+path68, 21);
+return refuse(validate64, instancePath+path69, 21);
 }
 }
 }
 else {
-return refuse(validate64, instancePath+path68, 1);
+return refuse(validate64, instancePath+path69, 1);
 }
 }
 }
@@ -16282,7 +16716,7 @@ if(true){
 if(isTable(data6)){
 for(const key1 in data6){
 if(!(((((((key1 === "host") || (key1 === "port")) || (key1 === "user")) || (key1 === "passwordFile")) || (key1 === "sslMode")) || (key1 === "authority")) || (key1 === "service"))){
-return refuse(validate64, instancePath+path205, 0);
+return refuse(validate64, instancePath+path219, 0);
 break;
 }
 }
@@ -16292,16 +16726,16 @@ let data7 = data6.host;
 if(true){
 if(isString(data7)){
 if(isLonger(data7, 255)){
-return refuse(validate64, instancePath+path275, 42);
+return refuse(validate64, instancePath+path288, 42);
 }
 else {
 if(data7.length < 1){
-return refuse(validate64, instancePath+path275, 21);
+return refuse(validate64, instancePath+path288, 21);
 }
 }
 }
 else {
-return refuse(validate64, instancePath+path275, 1);
+return refuse(validate64, instancePath+path288, 1);
 }
 }
 }
@@ -16311,16 +16745,16 @@ if(true){
 if(data6.port !== undefined){
 let data8 = data6.port;
 if(!(isInteger(data8))){
-return refuse(validate64, instancePath+path276, 3);
+return refuse(validate64, instancePath+path289, 3);
 }
 if(true){
 if(isNumber(data8)){
 if(data8 > 65535 || isNaN(data8)){
-return refuse(validate64, instancePath+path276, 43);
+return refuse(validate64, instancePath+path289, 43);
 }
 else {
 if(data8 < 1 || isNaN(data8)){
-return refuse(validate64, instancePath+path276, 5);
+return refuse(validate64, instancePath+path289, 5);
 }
 }
 }
@@ -16333,22 +16767,22 @@ if(data6.user !== undefined){
 let data9 = data6.user;
 if(true){
 if(isString(data9)){
-if(!pattern86.test(data9)){
-return refuse(validate64, instancePath+path287, 106);
+if(!pattern89.test(data9)){
+return refuse(validate64, instancePath+path300, 106);
 }
 else {
 if(isLonger(data9, 63)){
-return refuse(validate64, instancePath+path287, 172);
+return refuse(validate64, instancePath+path300, 172);
 }
 else {
 if(data9.length < 1){
-return refuse(validate64, instancePath+path287, 21);
+return refuse(validate64, instancePath+path300, 21);
 }
 }
 }
 }
 else {
-return refuse(validate64, instancePath+path287, 1);
+return refuse(validate64, instancePath+path300, 1);
 }
 }
 }
@@ -16359,17 +16793,17 @@ if(data6.passwordFile !== undefined){
 let data10 = data6.passwordFile;
 if(true){
 if(isString(data10)){
-if(!pattern43.test(data10)){
-return refuse(validate64, instancePath+path288, 70);
+if(!pattern46.test(data10)){
+return refuse(validate64, instancePath+path301, 71);
 }
 else {
 if(isLonger(data10, 4096)){
-return refuse(validate64, instancePath+path288, 34);
+return refuse(validate64, instancePath+path301, 34);
 }
 }
 }
 else {
-return refuse(validate64, instancePath+path288, 1);
+return refuse(validate64, instancePath+path301, 1);
 }
 }
 }
@@ -16379,10 +16813,10 @@ if(true){
 if(data6.sslMode !== undefined){
 let data11 = data6.sslMode;
 if(!isString(data11)){
-return refuse(validate64, instancePath+path289, 1);
+return refuse(validate64, instancePath+path302, 1);
 }
 if(!(((((data11 === "disable") || (data11 === "prefer")) || (data11 === "require")) || (data11 === "verify-ca")) || (data11 === "verify-full"))){
-return refuse(validate64, instancePath+path289, 49);
+return refuse(validate64, instancePath+path302, 49);
 }
 }
 else {
@@ -16392,17 +16826,17 @@ if(data6.authority !== undefined){
 let data12 = data6.authority;
 if(true){
 if(isString(data12)){
-if(!pattern43.test(data12)){
-return refuse(validate64, instancePath+path290, 70);
+if(!pattern46.test(data12)){
+return refuse(validate64, instancePath+path303, 71);
 }
 else {
 if(isLonger(data12, 4096)){
-return refuse(validate64, instancePath+path290, 34);
+return refuse(validate64, instancePath+path303, 34);
 }
 }
 }
 else {
-return refuse(validate64, instancePath+path290, 1);
+return refuse(validate64, instancePath+path303, 1);
 }
 }
 }
@@ -16413,22 +16847,22 @@ if(data6.service !== undefined){
 let data13 = data6.service;
 if(true){
 if(isString(data13)){
-if(!pattern86.test(data13)){
-return refuse(validate64, instancePath+path291, 106);
+if(!pattern89.test(data13)){
+return refuse(validate64, instancePath+path304, 106);
 }
 else {
 if(isLonger(data13, 63)){
-return refuse(validate64, instancePath+path291, 172);
+return refuse(validate64, instancePath+path304, 172);
 }
 else {
 if(data13.length < 1){
-return refuse(validate64, instancePath+path291, 21);
+return refuse(validate64, instancePath+path304, 21);
 }
 }
 }
 }
 else {
-return refuse(validate64, instancePath+path291, 1);
+return refuse(validate64, instancePath+path304, 1);
 }
 }
 }
@@ -16443,7 +16877,7 @@ else {
 }
 }
 else {
-return refuse(validate64, instancePath+path205, 18);
+return refuse(validate64, instancePath+path219, 18);
 }
 }
 }
@@ -16498,17 +16932,17 @@ let data0 = data.path;
 const _errs2 = errors;
 if(true){
 if(isString(data0)){
-if(!pattern43.test(data0)){
-return refuse(validate65, instancePath+path64, 70);
+if(!pattern46.test(data0)){
+return refuse(validate65, instancePath+path65, 71);
 }
 else {
 if(isLonger(data0, 4096)){
-return refuse(validate65, instancePath+path64, 34);
+return refuse(validate65, instancePath+path65, 34);
 }
 }
 }
 else {
-return refuse(validate65, instancePath+path64, 1);
+return refuse(validate65, instancePath+path65, 1);
 }
 }
 var valid0 = _errs2 === errors;
@@ -16532,7 +16966,7 @@ let data2 = data1[i0];
 const _errs6 = errors;
 if(true){
 if(isString(data2)){
-if(!pattern141.test(data2)){
+if(!pattern144.test(data2)){
 return refuse(validate65, instancePath+path50 + i0, 139);
 }
 else {
@@ -16563,17 +16997,17 @@ let data3 = data.requirements;
 const _errs8 = errors;
 if(true){
 if(isString(data3)){
-if(!pattern43.test(data3)){
-return refuse(validate65, instancePath+path295, 70);
+if(!pattern46.test(data3)){
+return refuse(validate65, instancePath+path308, 71);
 }
 else {
 if(isLonger(data3, 4096)){
-return refuse(validate65, instancePath+path295, 34);
+return refuse(validate65, instancePath+path308, 34);
 }
 }
 }
 else {
-return refuse(validate65, instancePath+path295, 1);
+return refuse(validate65, instancePath+path308, 1);
 }
 }
 var valid0 = _errs8 === errors;
@@ -16586,17 +17020,17 @@ let data4 = data.python;
 const _errs10 = errors;
 if(true){
 if(isString(data4)){
-if(!pattern43.test(data4)){
-return refuse(validate65, instancePath+path296, 70);
+if(!pattern46.test(data4)){
+return refuse(validate65, instancePath+path309, 71);
 }
 else {
 if(isLonger(data4, 4096)){
-return refuse(validate65, instancePath+path296, 34);
+return refuse(validate65, instancePath+path309, 34);
 }
 }
 }
 else {
-return refuse(validate65, instancePath+path296, 1);
+return refuse(validate65, instancePath+path309, 1);
 }
 }
 var valid0 = _errs10 === errors;
@@ -16606,12 +17040,12 @@ let data5 = data.user;
 const _errs12 = errors;
 if(true){
 if(isString(data5)){
-if(!pattern60.test(data5)){
-return refuse(validate65, instancePath+path154, 87);
+if(!pattern63.test(data5)){
+return refuse(validate65, instancePath+path168, 87);
 }
 }
 else {
-return refuse(validate65, instancePath+path154, 1);
+return refuse(validate65, instancePath+path168, 1);
 }
 }
 var valid0 = _errs12 === errors;
@@ -16629,19 +17063,19 @@ for(const key1 in data6){
 const _errs16 = errors;
 if(true){
 if(isString(key1)){
-if(!pattern77.test(key1)){
-vErrors = noted(vErrors, instancePath+path179, 102);
+if(!pattern80.test(key1)){
+vErrors = noted(vErrors, instancePath+path193, 102);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path179, 1);
+vErrors = noted(vErrors, instancePath+path193, 1);
 errors++;
 }
 }
 var valid2 = _errs16 === errors;
 if(!valid2){
-vErrors = noted(vErrors, instancePath+path179, 64);
+vErrors = noted(vErrors, instancePath+path193, 64);
 errors++;
 validate65.errors = vErrors;
 return false;
@@ -16655,11 +17089,11 @@ const _errs19 = errors;
 if(true){
 if(isString(data7)){
 if(isLonger(data7, 65536)){
-return refuse(validate65, instancePath+path180 + key2.replace(/[~/]/g, escaped), 27);
+return refuse(validate65, instancePath+path194 + key2.replace(/[~/]/g, escaped), 27);
 }
 }
 else {
-return refuse(validate65, instancePath+path180 + key2.replace(/[~/]/g, escaped), 1);
+return refuse(validate65, instancePath+path194 + key2.replace(/[~/]/g, escaped), 1);
 }
 }
 var valid3 = _errs19 === errors;
@@ -16670,7 +17104,7 @@ break;
 }
 }
 else {
-return refuse(validate65, instancePath+path179, 18);
+return refuse(validate65, instancePath+path193, 18);
 }
 }
 var valid0 = _errs14 === errors;
@@ -16696,7 +17130,7 @@ return errors === 0;
 
 export const params_reboot = validate66;
 const schema76 = {};
-const pattern230 = new RegExp("^[A-Za-z0-9][\\w .:+-]*$", "u");
+const pattern233 = new RegExp("^[A-Za-z0-9][\\w .:+-]*$", "u");
 
 function validate66(data, {instancePath=""}={}){
 let vErrors = null;
@@ -16725,7 +17159,7 @@ if(data.name !== undefined){
 let data0 = data.name;
 if(true){
 if(isString(data0)){
-if(!pattern230.test(data0)){
+if(!pattern233.test(data0)){
 return refuse(validate66, instancePath+path22, 174);
 }
 else {
@@ -16744,27 +17178,27 @@ else {
 if(true){
 let data1 = data.when;
 if(!isString(data1)){
-return refuse(validate66, instancePath+path297, 1);
+return refuse(validate66, instancePath+path310, 1);
 }
 if(!((data1 === "required") || (data1 === "once"))){
-return refuse(validate66, instancePath+path297, 49);
+return refuse(validate66, instancePath+path310, 49);
 }
 if(true){
 if(data.path !== undefined){
 let data2 = data.path;
 if(true){
 if(isString(data2)){
-if(!pattern43.test(data2)){
-return refuse(validate66, instancePath+path64, 70);
+if(!pattern46.test(data2)){
+return refuse(validate66, instancePath+path65, 71);
 }
 else {
 if(isLonger(data2, 4096)){
-return refuse(validate66, instancePath+path64, 34);
+return refuse(validate66, instancePath+path65, 34);
 }
 }
 }
 else {
-return refuse(validate66, instancePath+path64, 1);
+return refuse(validate66, instancePath+path65, 1);
 }
 }
 }
@@ -16776,11 +17210,11 @@ let data3 = data.command;
 if(true){
 if(isArray(data3)){
 if(data3.length > 256){
-return refuse(validate66, instancePath+path82, 51);
+return refuse(validate66, instancePath+path83, 51);
 }
 else {
 if(data3.length < 1){
-return refuse(validate66, instancePath+path82, 41);
+return refuse(validate66, instancePath+path83, 41);
 }
 else {
 const len0 = data3.length;
@@ -16789,11 +17223,11 @@ let data4 = data3[i0];
 if(true){
 if(isString(data4)){
 if(isLonger(data4, 65536)){
-return refuse(validate66, instancePath+path147 + i0, 27);
+return refuse(validate66, instancePath+path161 + i0, 27);
 }
 }
 else {
-return refuse(validate66, instancePath+path147 + i0, 1);
+return refuse(validate66, instancePath+path161 + i0, 1);
 }
 }
 if(!true){
@@ -16804,7 +17238,7 @@ break;
 }
 }
 else {
-return refuse(validate66, instancePath+path82, 14);
+return refuse(validate66, instancePath+path83, 14);
 }
 }
 }
@@ -16813,16 +17247,16 @@ else {
 if(true){
 let data5 = data.quietWithinMs;
 if(!(isInteger(data5))){
-return refuse(validate66, instancePath+path298, 3);
+return refuse(validate66, instancePath+path311, 3);
 }
 if(true){
 if(isNumber(data5)){
 if(data5 > 86400000 || isNaN(data5)){
-return refuse(validate66, instancePath+path298, 57);
+return refuse(validate66, instancePath+path311, 57);
 }
 else {
 if(data5 < 0 || isNaN(data5)){
-return refuse(validate66, instancePath+path298, 7);
+return refuse(validate66, instancePath+path311, 7);
 }
 }
 }
@@ -16844,7 +17278,7 @@ return errors === 0;
 
 export const params_selinuxBoolean = validate67;
 const schema77 = {};
-const pattern232 = new RegExp("^[A-Za-z]\\w{0,127}$", "u");
+const pattern235 = new RegExp("^[A-Za-z]\\w{0,127}$", "u");
 
 function validate67(data, {instancePath=""}={}){
 let vErrors = null;
@@ -16870,7 +17304,7 @@ if(data.name !== undefined){
 let data0 = data.name;
 if(true){
 if(isString(data0)){
-if(!pattern232.test(data0)){
+if(!pattern235.test(data0)){
 return refuse(validate67, instancePath+path22, 175);
 }
 }
@@ -16883,7 +17317,7 @@ else {
 }
 if(true){
 if(typeof data.on !== "boolean"){
-return refuse(validate67, instancePath+path293, 28);
+return refuse(validate67, instancePath+path306, 28);
 }
 }
 }
@@ -16899,7 +17333,7 @@ return errors === 0;
 
 export const params_selinuxFileContext = validate68;
 const schema78 = {};
-const pattern233 = new RegExp("^(\\/(?!\\.\\.?(\\/|$))[\\w.+@-]+)+$", "u");
+const pattern236 = new RegExp("^(\\/(?!\\.\\.?(\\/|$))[\\w.+@-]+)+$", "u");
 
 function validate68(data, {instancePath=""}={}){
 let vErrors = null;
@@ -16922,17 +17356,17 @@ if(data.path !== undefined){
 let data0 = data.path;
 if(true){
 if(isString(data0)){
-if(!pattern233.test(data0)){
-return refuse(validate68, instancePath+path64, 176);
+if(!pattern236.test(data0)){
+return refuse(validate68, instancePath+path65, 176);
 }
 else {
 if(isLonger(data0, 1024)){
-return refuse(validate68, instancePath+path64, 39);
+return refuse(validate68, instancePath+path65, 39);
 }
 }
 }
 else {
-return refuse(validate68, instancePath+path64, 1);
+return refuse(validate68, instancePath+path65, 1);
 }
 }
 }
@@ -16943,7 +17377,7 @@ if(data.type !== undefined){
 let data1 = data.type;
 if(true){
 if(isString(data1)){
-if(!pattern232.test(data1)){
+if(!pattern235.test(data1)){
 return refuse(validate68, instancePath+path0, 175);
 }
 }
@@ -16968,7 +17402,7 @@ return errors === 0;
 
 export const params_selinuxPort = validate69;
 const schema79 = {};
-const pattern235 = new RegExp("^[1-9]\\d{0,4}(-[1-9]\\d{0,4})?\\/(tcp|udp)$", "u");
+const pattern238 = new RegExp("^[1-9]\\d{0,4}(-[1-9]\\d{0,4})?\\/(tcp|udp)$", "u");
 
 function validate69(data, {instancePath=""}={}){
 let vErrors = null;
@@ -16991,12 +17425,12 @@ if(data.port !== undefined){
 let data0 = data.port;
 if(true){
 if(isString(data0)){
-if(!pattern235.test(data0)){
-return refuse(validate69, instancePath+path59, 177);
+if(!pattern238.test(data0)){
+return refuse(validate69, instancePath+path60, 177);
 }
 }
 else {
-return refuse(validate69, instancePath+path59, 1);
+return refuse(validate69, instancePath+path60, 1);
 }
 }
 }
@@ -17007,7 +17441,7 @@ if(data.type !== undefined){
 let data1 = data.type;
 if(true){
 if(isString(data1)){
-if(!pattern232.test(data1)){
+if(!pattern235.test(data1)){
 return refuse(validate69, instancePath+path0, 175);
 }
 }
@@ -17056,7 +17490,7 @@ let data0 = data.name;
 const _errs2 = errors;
 if(true){
 if(isString(data0)){
-if(!pattern99.test(data0)){
+if(!pattern102.test(data0)){
 return refuse(validate70, instancePath+path22, 111);
 }
 else {
@@ -17078,7 +17512,7 @@ if(valid0){
 if(data.enabled !== undefined){
 const _errs4 = errors;
 if(typeof data.enabled !== "boolean"){
-return refuse(validate70, instancePath+path249, 28);
+return refuse(validate70, instancePath+path263, 28);
 }
 var valid0 = _errs4 === errors;
 }
@@ -17120,17 +17554,17 @@ let data5 = data4[i0];
 const _errs12 = errors;
 if(true){
 if(isString(data5)){
-if(!pattern73.test(data5)){
-return refuse(validate70, instancePath+path299 + i0, 100);
+if(!pattern76.test(data5)){
+return refuse(validate70, instancePath+path312 + i0, 100);
 }
 else {
 if(isLonger(data5, 4200)){
-return refuse(validate70, instancePath+path299 + i0, 68);
+return refuse(validate70, instancePath+path312 + i0, 69);
 }
 }
 }
 else {
-return refuse(validate70, instancePath+path299 + i0, 1);
+return refuse(validate70, instancePath+path312 + i0, 1);
 }
 }
 var valid1 = _errs12 === errors;
@@ -17161,17 +17595,17 @@ let data7 = data6[i1];
 const _errs16 = errors;
 if(true){
 if(isString(data7)){
-if(!pattern73.test(data7)){
-return refuse(validate70, instancePath+path300 + i1, 100);
+if(!pattern76.test(data7)){
+return refuse(validate70, instancePath+path313 + i1, 100);
 }
 else {
 if(isLonger(data7, 4200)){
-return refuse(validate70, instancePath+path300 + i1, 68);
+return refuse(validate70, instancePath+path313 + i1, 69);
 }
 }
 }
 else {
-return refuse(validate70, instancePath+path300 + i1, 1);
+return refuse(validate70, instancePath+path313 + i1, 1);
 }
 }
 var valid2 = _errs16 === errors;
@@ -17196,11 +17630,11 @@ const _errs18 = errors;
 if(true){
 if(isArray(data8)){
 if(data8.length > 64){
-return refuse(validate70, instancePath+path301, 40);
+return refuse(validate70, instancePath+path314, 40);
 }
 else {
 if(data8.length < 1){
-return refuse(validate70, instancePath+path301, 41);
+return refuse(validate70, instancePath+path314, 41);
 }
 else {
 var valid3 = true;
@@ -17211,16 +17645,16 @@ const _errs20 = errors;
 if(true){
 if(isString(data9)){
 if(isLonger(data9, 4096)){
-return refuse(validate70, instancePath+path302 + i2, 34);
+return refuse(validate70, instancePath+path315 + i2, 34);
 }
 else {
 if(data9.length < 1){
-return refuse(validate70, instancePath+path302 + i2, 21);
+return refuse(validate70, instancePath+path315 + i2, 21);
 }
 }
 }
 else {
-return refuse(validate70, instancePath+path302 + i2, 1);
+return refuse(validate70, instancePath+path315 + i2, 1);
 }
 }
 var valid3 = _errs20 === errors;
@@ -17232,7 +17666,7 @@ break;
 }
 }
 else {
-return refuse(validate70, instancePath+path301, 14);
+return refuse(validate70, instancePath+path314, 14);
 }
 }
 var valid0 = _errs18 === errors;
@@ -17245,10 +17679,10 @@ if(data.restart !== undefined){
 let data10 = data.restart;
 const _errs22 = errors;
 if(!isString(data10)){
-return refuse(validate70, instancePath+path303, 1);
+return refuse(validate70, instancePath+path316, 1);
 }
 if(!((data10 === "now") || (data10 === "later"))){
-return refuse(validate70, instancePath+path303, 49);
+return refuse(validate70, instancePath+path316, 49);
 }
 var valid0 = _errs22 === errors;
 }
@@ -17263,7 +17697,7 @@ const _errs25 = errors;
 let valid4 = false;
 const _errs26 = errors;
 if(typeof data11 !== "boolean"){
-vErrors = noted(vErrors, instancePath+path304, 28);
+vErrors = noted(vErrors, instancePath+path317, 28);
 errors++;
 }
 var _valid0 = _errs26 === errors;
@@ -17273,14 +17707,14 @@ if(true){
 if(isTable(data11)){
 let missing1;
 if((data11.unlessChanged === undefined) && (missing1 = "unlessChanged")){
-vErrors = noted(vErrors, instancePath+path304, lacking(missing1));
+vErrors = noted(vErrors, instancePath+path317, lacking(missing1));
 errors++;
 }
 else {
 const _errs30 = errors;
 for(const key1 in data11){
 if(!(key1 === "unlessChanged")){
-vErrors = noted(vErrors, instancePath+path304, 0);
+vErrors = noted(vErrors, instancePath+path317, 0);
 errors++;
 break;
 }
@@ -17292,7 +17726,7 @@ const _errs31 = errors;
 if(true){
 if(isArray(data12)){
 if(data12.length > 1000){
-vErrors = noted(vErrors, instancePath+path305, 30);
+vErrors = noted(vErrors, instancePath+path318, 30);
 errors++;
 }
 else {
@@ -17304,12 +17738,12 @@ const _errs33 = errors;
 if(true){
 if(isString(data13)){
 if(isLonger(data13, 4096)){
-vErrors = noted(vErrors, instancePath+path306 + i3, 34);
+vErrors = noted(vErrors, instancePath+path319 + i3, 34);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path306 + i3, 1);
+vErrors = noted(vErrors, instancePath+path319 + i3, 1);
 errors++;
 }
 }
@@ -17321,7 +17755,7 @@ break;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path305, 14);
+vErrors = noted(vErrors, instancePath+path318, 14);
 errors++;
 }
 }
@@ -17330,14 +17764,14 @@ errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path304, 18);
+vErrors = noted(vErrors, instancePath+path317, 18);
 errors++;
 }
 }
 var _valid0 = _errs28 === errors;
 valid4 = valid4 || _valid0;
 if(!valid4){
-vErrors = noted(vErrors, instancePath+path304, 10);
+vErrors = noted(vErrors, instancePath+path317, 10);
 errors++;
 validate70.errors = vErrors;
 return false;
@@ -17365,7 +17799,7 @@ const _errs35 = errors;
 if(true){
 if(isArray(data14)){
 if(data14.length > 256){
-return refuse(validate70, instancePath+path181, 51);
+return refuse(validate70, instancePath+path195, 51);
 }
 else {
 var valid7 = true;
@@ -17375,17 +17809,17 @@ let data15 = data14[i4];
 const _errs37 = errors;
 if(true){
 if(isString(data15)){
-if(!pattern78.test(data15)){
-return refuse(validate70, instancePath+path182 + i4, 103);
+if(!pattern81.test(data15)){
+return refuse(validate70, instancePath+path196 + i4, 103);
 }
 else {
 if(isLonger(data15, 300)){
-return refuse(validate70, instancePath+path182 + i4, 13);
+return refuse(validate70, instancePath+path196 + i4, 13);
 }
 }
 }
 else {
-return refuse(validate70, instancePath+path182 + i4, 1);
+return refuse(validate70, instancePath+path196 + i4, 1);
 }
 }
 var valid7 = _errs37 === errors;
@@ -17396,7 +17830,7 @@ break;
 }
 }
 else {
-return refuse(validate70, instancePath+path181, 14);
+return refuse(validate70, instancePath+path195, 14);
 }
 }
 var valid0 = _errs35 === errors;
@@ -17448,12 +17882,12 @@ if(data.name !== undefined){
 let data0 = data.name;
 if(true){
 if(isString(data0)){
-if(!pattern100.test(data0)){
+if(!pattern103.test(data0)){
 return refuse(validate71, instancePath+path22, 113);
 }
 else {
 if(isLonger(data0, 100)){
-return refuse(validate71, instancePath+path22, 72);
+return refuse(validate71, instancePath+path22, 73);
 }
 }
 }
@@ -17523,11 +17957,11 @@ const _errs3 = errors;
 let valid1 = false;
 const _errs4 = errors;
 if(!isString(data0)){
-vErrors = noted(vErrors, instancePath+path64, 1);
+vErrors = noted(vErrors, instancePath+path65, 1);
 errors++;
 }
 if("all" !== data0){
-vErrors = noted(vErrors, instancePath+path64, 2);
+vErrors = noted(vErrors, instancePath+path65, 2);
 errors++;
 }
 var _valid0 = _errs4 === errors;
@@ -17535,26 +17969,26 @@ valid1 = valid1 || _valid0;
 const _errs6 = errors;
 if(true){
 if(isString(data0)){
-if(!pattern43.test(data0)){
-vErrors = noted(vErrors, instancePath+path64, 70);
+if(!pattern46.test(data0)){
+vErrors = noted(vErrors, instancePath+path65, 71);
 errors++;
 }
 else {
 if(isLonger(data0, 4096)){
-vErrors = noted(vErrors, instancePath+path64, 34);
+vErrors = noted(vErrors, instancePath+path65, 34);
 errors++;
 }
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path64, 1);
+vErrors = noted(vErrors, instancePath+path65, 1);
 errors++;
 }
 }
 var _valid0 = _errs6 === errors;
 valid1 = valid1 || _valid0;
 if(!valid1){
-vErrors = noted(vErrors, instancePath+path64, 10);
+vErrors = noted(vErrors, instancePath+path65, 10);
 errors++;
 validate72.errors = vErrors;
 return false;
@@ -17578,7 +18012,7 @@ var valid0 = true;
 if(valid0){
 const _errs8 = errors;
 if(typeof data.on !== "boolean"){
-return refuse(validate72, instancePath+path293, 28);
+return refuse(validate72, instancePath+path306, 28);
 }
 var valid0 = _errs8 === errors;
 if(valid0){
@@ -17586,16 +18020,16 @@ if(data.sizeMiB !== undefined){
 let data2 = data.sizeMiB;
 const _errs10 = errors;
 if(!(isInteger(data2))){
-return refuse(validate72, instancePath+path307, 3);
+return refuse(validate72, instancePath+path320, 3);
 }
 if(errors === _errs10){
 if(isNumber(data2)){
 if(data2 > 1048576 || isNaN(data2)){
-return refuse(validate72, instancePath+path307, 178);
+return refuse(validate72, instancePath+path320, 178);
 }
 else {
 if(data2 < 1 || isNaN(data2)){
-return refuse(validate72, instancePath+path307, 5);
+return refuse(validate72, instancePath+path320, 5);
 }
 }
 }
@@ -17610,16 +18044,16 @@ if(data.priority !== undefined){
 let data3 = data.priority;
 const _errs12 = errors;
 if(!(isInteger(data3))){
-return refuse(validate72, instancePath+path201, 3);
+return refuse(validate72, instancePath+path215, 3);
 }
 if(errors === _errs12){
 if(isNumber(data3)){
 if(data3 > 32767 || isNaN(data3)){
-return refuse(validate72, instancePath+path201, 179);
+return refuse(validate72, instancePath+path215, 179);
 }
 else {
 if(data3 < 0 || isNaN(data3)){
-return refuse(validate72, instancePath+path201, 7);
+return refuse(validate72, instancePath+path215, 7);
 }
 }
 }
@@ -17645,8 +18079,8 @@ return errors === 0;
 
 export const params_sysctl = validate73;
 const schema83 = {};
-const pattern243 = new RegExp("^[A-Za-z0-9_-]+([./][A-Za-z0-9_:.-]+)+$", "u");
-const pattern244 = new RegExp("^[^\\n\\r]*\\S[^\\n\\r]*$", "u");
+const pattern246 = new RegExp("^[A-Za-z0-9_-]+([./][A-Za-z0-9_:.-]+)+$", "u");
+const pattern247 = new RegExp("^[^\\n\\r]*\\S[^\\n\\r]*$", "u");
 
 function validate73(data, {instancePath=""}={}){
 let vErrors = null;
@@ -17669,7 +18103,7 @@ if(data.name !== undefined){
 let data0 = data.name;
 if(true){
 if(isString(data0)){
-if(!pattern243.test(data0)){
+if(!pattern246.test(data0)){
 return refuse(validate73, instancePath+path22, 180);
 }
 else {
@@ -17690,22 +18124,22 @@ if(data.value !== undefined){
 let data1 = data.value;
 if(true){
 if(isString(data1)){
-if(!pattern244.test(data1)){
-return refuse(validate73, instancePath+path308, 181);
+if(!pattern247.test(data1)){
+return refuse(validate73, instancePath+path321, 181);
 }
 else {
 if(isLonger(data1, 4096)){
-return refuse(validate73, instancePath+path308, 34);
+return refuse(validate73, instancePath+path321, 34);
 }
 else {
 if(data1.length < 1){
-return refuse(validate73, instancePath+path308, 21);
+return refuse(validate73, instancePath+path321, 21);
 }
 }
 }
 }
 else {
-return refuse(validate73, instancePath+path308, 1);
+return refuse(validate73, instancePath+path321, 1);
 }
 }
 }
@@ -17725,8 +18159,8 @@ return errors === 0;
 
 export const params_timer = validate74;
 const schema84 = {"properties":{"name":0,"argv":0,"calendar":0,"spreadMs":0,"catchUp":0,"user":0,"directory":0,"environmentFile":0,"timeoutMs":0,"mutex":0,"mutexWaitMs":0}};
-const pattern245 = new RegExp("^[A-Za-z0-9][A-Za-z0-9_.-]{0,99}$", "u");
-const pattern246 = new RegExp("^[^\\n\\r%]+$", "u");
+const pattern248 = new RegExp("^[A-Za-z0-9][A-Za-z0-9_.-]{0,99}$", "u");
+const pattern249 = new RegExp("^[^\\n\\r%]+$", "u");
 
 function validate74(data, {instancePath=""}={}){
 let vErrors = null;
@@ -17761,7 +18195,7 @@ if(data.name !== undefined){
 let data0 = data.name;
 if(true){
 if(isString(data0)){
-if(!pattern245.test(data0)){
+if(!pattern248.test(data0)){
 return refuse(validate74, instancePath+path22, 182);
 }
 }
@@ -17778,11 +18212,11 @@ let data1 = data.argv;
 if(true){
 if(isArray(data1)){
 if(data1.length > 256){
-return refuse(validate74, instancePath+path69, 51);
+return refuse(validate74, instancePath+path70, 51);
 }
 else {
 if(data1.length < 1){
-return refuse(validate74, instancePath+path69, 41);
+return refuse(validate74, instancePath+path70, 41);
 }
 else {
 const len0 = data1.length;
@@ -17791,11 +18225,11 @@ let data2 = data1[i0];
 if(true){
 if(isString(data2)){
 if(isLonger(data2, 65536)){
-return refuse(validate74, instancePath+path70 + i0, 27);
+return refuse(validate74, instancePath+path71 + i0, 27);
 }
 }
 else {
-return refuse(validate74, instancePath+path70 + i0, 1);
+return refuse(validate74, instancePath+path71 + i0, 1);
 }
 }
 if(!true){
@@ -17806,7 +18240,7 @@ break;
 }
 }
 else {
-return refuse(validate74, instancePath+path69, 14);
+return refuse(validate74, instancePath+path70, 14);
 }
 }
 }
@@ -17817,22 +18251,22 @@ if(data.calendar !== undefined){
 let data3 = data.calendar;
 if(true){
 if(isString(data3)){
-if(!pattern246.test(data3)){
-return refuse(validate74, instancePath+path309, 183);
+if(!pattern249.test(data3)){
+return refuse(validate74, instancePath+path322, 183);
 }
 else {
 if(isLonger(data3, 200)){
-return refuse(validate74, instancePath+path309, 25);
+return refuse(validate74, instancePath+path322, 25);
 }
 else {
 if(data3.length < 1){
-return refuse(validate74, instancePath+path309, 21);
+return refuse(validate74, instancePath+path322, 21);
 }
 }
 }
 }
 else {
-return refuse(validate74, instancePath+path309, 1);
+return refuse(validate74, instancePath+path322, 1);
 }
 }
 }
@@ -17864,12 +18298,12 @@ if(data.user !== undefined){
 let data6 = data.user;
 if(true){
 if(isString(data6)){
-if(!pattern60.test(data6)){
-return refuse(validate74, instancePath+path154, 87);
+if(!pattern63.test(data6)){
+return refuse(validate74, instancePath+path168, 87);
 }
 }
 else {
-return refuse(validate74, instancePath+path154, 1);
+return refuse(validate74, instancePath+path168, 1);
 }
 }
 }
@@ -17880,17 +18314,17 @@ if(data.directory !== undefined){
 let data7 = data.directory;
 if(true){
 if(isString(data7)){
-if(!pattern43.test(data7)){
-return refuse(validate74, instancePath+path178, 70);
+if(!pattern46.test(data7)){
+return refuse(validate74, instancePath+path192, 71);
 }
 else {
 if(isLonger(data7, 4096)){
-return refuse(validate74, instancePath+path178, 34);
+return refuse(validate74, instancePath+path192, 34);
 }
 }
 }
 else {
-return refuse(validate74, instancePath+path178, 1);
+return refuse(validate74, instancePath+path192, 1);
 }
 }
 }
@@ -17901,17 +18335,17 @@ if(data.environmentFile !== undefined){
 let data8 = data.environmentFile;
 if(true){
 if(isString(data8)){
-if(!pattern43.test(data8)){
-return refuse(validate74, instancePath+path310, 70);
+if(!pattern46.test(data8)){
+return refuse(validate74, instancePath+path323, 71);
 }
 else {
 if(isLonger(data8, 4096)){
-return refuse(validate74, instancePath+path310, 34);
+return refuse(validate74, instancePath+path323, 34);
 }
 }
 }
 else {
-return refuse(validate74, instancePath+path310, 1);
+return refuse(validate74, instancePath+path323, 1);
 }
 }
 }
@@ -17920,16 +18354,16 @@ else {
 if(true){
 let data9 = data.timeoutMs;
 if(!(isInteger(data9))){
-return refuse(validate74, instancePath+path60, 3);
+return refuse(validate74, instancePath+path61, 3);
 }
 if(true){
 if(isNumber(data9)){
 if(data9 > 2678400000 || isNaN(data9)){
-return refuse(validate74, instancePath+path60, 184);
+return refuse(validate74, instancePath+path61, 184);
 }
 else {
 if(data9 < 1000 || isNaN(data9)){
-return refuse(validate74, instancePath+path60, 16);
+return refuse(validate74, instancePath+path61, 16);
 }
 }
 }
@@ -17939,12 +18373,12 @@ if(data.mutex !== undefined){
 let data10 = data.mutex;
 if(true){
 if(isString(data10)){
-if(!pattern245.test(data10)){
-return refuse(validate74, instancePath+path311, 182);
+if(!pattern248.test(data10)){
+return refuse(validate74, instancePath+path324, 182);
 }
 }
 else {
-return refuse(validate74, instancePath+path311, 1);
+return refuse(validate74, instancePath+path324, 1);
 }
 }
 }
@@ -17953,16 +18387,16 @@ else {
 if(true){
 let data11 = data.mutexWaitMs;
 if(!(isInteger(data11))){
-return refuse(validate74, instancePath+path312, 3);
+return refuse(validate74, instancePath+path325, 3);
 }
 if(true){
 if(isNumber(data11)){
 if(data11 > 2678400000 || isNaN(data11)){
-return refuse(validate74, instancePath+path312, 184);
+return refuse(validate74, instancePath+path325, 184);
 }
 else {
 if(data11 < 0 || isNaN(data11)){
-return refuse(validate74, instancePath+path312, 7);
+return refuse(validate74, instancePath+path325, 7);
 }
 }
 }
@@ -17990,7 +18424,7 @@ return errors === 0;
 
 export const params_timezone = validate75;
 const schema85 = {};
-const pattern251 = new RegExp("^[A-Za-z0-9_+-]+(\\/[A-Za-z0-9_+-]+)*$", "u");
+const pattern254 = new RegExp("^[A-Za-z0-9_+-]+(\\/[A-Za-z0-9_+-]+)*$", "u");
 
 function validate75(data, {instancePath=""}={}){
 let vErrors = null;
@@ -18013,17 +18447,17 @@ if(data.zone !== undefined){
 let data0 = data.zone;
 if(true){
 if(isString(data0)){
-if(!pattern251.test(data0)){
-return refuse(validate75, instancePath+path313, 185);
+if(!pattern254.test(data0)){
+return refuse(validate75, instancePath+path326, 185);
 }
 else {
 if(isLonger(data0, 100)){
-return refuse(validate75, instancePath+path313, 72);
+return refuse(validate75, instancePath+path326, 73);
 }
 }
 }
 else {
-return refuse(validate75, instancePath+path313, 1);
+return refuse(validate75, instancePath+path326, 1);
 }
 }
 }
@@ -18040,8 +18474,8 @@ return errors === 0;
 
 export const params_unit = validate76;
 const schema86 = {};
-const pattern252 = new RegExp("^[A-Za-z0-9:_.\\\\@-]+\\.(service|socket|mount|automount|swap|target|path|timer|slice)$", "u");
-const pattern253 = new RegExp("^[A-Za-z0-9_.-]+$", "u");
+const pattern255 = new RegExp("^[A-Za-z0-9:_.\\\\@-]+\\.(service|socket|mount|automount|swap|target|path|timer|slice)$", "u");
+const pattern256 = new RegExp("^[A-Za-z0-9_.-]+$", "u");
 
 function validate76(data, {instancePath=""}={}){
 let vErrors = null;
@@ -18064,7 +18498,7 @@ if(data.name !== undefined){
 let data0 = data.name;
 if(true){
 if(isString(data0)){
-if(!pattern252.test(data0)){
+if(!pattern255.test(data0)){
 return refuse(validate76, instancePath+path22, 186);
 }
 else {
@@ -18085,17 +18519,17 @@ if(data.dropIn !== undefined){
 let data1 = data.dropIn;
 if(true){
 if(isString(data1)){
-if(!pattern253.test(data1)){
-return refuse(validate76, instancePath+path314, 187);
+if(!pattern256.test(data1)){
+return refuse(validate76, instancePath+path327, 187);
 }
 else {
 if(isLonger(data1, 200)){
-return refuse(validate76, instancePath+path314, 25);
+return refuse(validate76, instancePath+path327, 25);
 }
 }
 }
 else {
-return refuse(validate76, instancePath+path314, 1);
+return refuse(validate76, instancePath+path327, 1);
 }
 }
 }
@@ -18132,7 +18566,7 @@ return errors === 0;
 
 export const params_unmanaged = validate77;
 const schema87 = {};
-const pattern254 = new RegExp("^(package|repository|file|unit|cron|sudo|sysctl|program|user|group|key|listener|container|mount|drift) .+$", "u");
+const pattern257 = new RegExp("^(package|repository|file|unit|cron|sudo|sysctl|program|user|group|key|listener|container|mount|drift) .+$", "u");
 
 function validate77(data, {instancePath=""}={}){
 let vErrors = null;
@@ -18155,17 +18589,17 @@ if(data.finding !== undefined){
 let data0 = data.finding;
 if(true){
 if(isString(data0)){
-if(!pattern254.test(data0)){
-return refuse(validate77, instancePath+path315, 188);
+if(!pattern257.test(data0)){
+return refuse(validate77, instancePath+path328, 188);
 }
 else {
 if(isLonger(data0, 4096)){
-return refuse(validate77, instancePath+path315, 34);
+return refuse(validate77, instancePath+path328, 34);
 }
 }
 }
 else {
-return refuse(validate77, instancePath+path315, 1);
+return refuse(validate77, instancePath+path328, 1);
 }
 }
 }
@@ -18177,16 +18611,16 @@ let data1 = data.reason;
 if(true){
 if(isString(data1)){
 if(isLonger(data1, 1000)){
-return refuse(validate77, instancePath+path316, 115);
+return refuse(validate77, instancePath+path329, 115);
 }
 else {
 if(data1.length < 1){
-return refuse(validate77, instancePath+path316, 21);
+return refuse(validate77, instancePath+path329, 21);
 }
 }
 }
 else {
-return refuse(validate77, instancePath+path316, 1);
+return refuse(validate77, instancePath+path329, 1);
 }
 }
 }
@@ -18206,7 +18640,7 @@ return errors === 0;
 
 export const params_user = validate78;
 const schema88 = {"properties":{"name":0,"uid":0,"group":0,"groups":0,"append":0,"password":0,"locked":0,"comment":0,"home":0,"shell":0,"system":0,"createHome":0}};
-const pattern258 = new RegExp("^[^:\\n\\r]*$", "u");
+const pattern261 = new RegExp("^[^:\\n\\r]*$", "u");
 
 function validate78(data, {instancePath=""}={}){
 let vErrors = null;
@@ -18232,7 +18666,7 @@ if(data.name !== undefined){
 let data0 = data.name;
 if(true){
 if(isString(data0)){
-if(!pattern145.test(data0)){
+if(!pattern148.test(data0)){
 return refuse(validate78, instancePath+path22, 141);
 }
 else {
@@ -18252,16 +18686,16 @@ if(true){
 if(data.uid !== undefined){
 let data1 = data.uid;
 if(!(isInteger(data1))){
-return refuse(validate78, instancePath+path317, 3);
+return refuse(validate78, instancePath+path330, 3);
 }
 if(true){
 if(isNumber(data1)){
 if(data1 > 4294967294 || isNaN(data1)){
-return refuse(validate78, instancePath+path317, 143);
+return refuse(validate78, instancePath+path330, 143);
 }
 else {
 if(data1 < 0 || isNaN(data1)){
-return refuse(validate78, instancePath+path317, 7);
+return refuse(validate78, instancePath+path330, 7);
 }
 }
 }
@@ -18274,17 +18708,17 @@ if(data.group !== undefined){
 let data2 = data.group;
 if(true){
 if(isString(data2)){
-if(!pattern145.test(data2)){
-return refuse(validate78, instancePath+path71, 141);
+if(!pattern148.test(data2)){
+return refuse(validate78, instancePath+path72, 141);
 }
 else {
 if(isLonger(data2, 32)){
-return refuse(validate78, instancePath+path71, 142);
+return refuse(validate78, instancePath+path72, 142);
 }
 }
 }
 else {
-return refuse(validate78, instancePath+path71, 1);
+return refuse(validate78, instancePath+path72, 1);
 }
 }
 }
@@ -18296,7 +18730,7 @@ let data3 = data.groups;
 if(true){
 if(isArray(data3)){
 if(data3.length > 100){
-return refuse(validate78, instancePath+path318, 86);
+return refuse(validate78, instancePath+path331, 68);
 }
 else {
 const len0 = data3.length;
@@ -18304,17 +18738,17 @@ for(let i0=0; i0<len0; i0++){
 let data4 = data3[i0];
 if(true){
 if(isString(data4)){
-if(!pattern145.test(data4)){
-return refuse(validate78, instancePath+path319 + i0, 141);
+if(!pattern148.test(data4)){
+return refuse(validate78, instancePath+path332 + i0, 141);
 }
 else {
 if(isLonger(data4, 32)){
-return refuse(validate78, instancePath+path319 + i0, 142);
+return refuse(validate78, instancePath+path332 + i0, 142);
 }
 }
 }
 else {
-return refuse(validate78, instancePath+path319 + i0, 1);
+return refuse(validate78, instancePath+path332 + i0, 1);
 }
 }
 if(!true){
@@ -18324,7 +18758,7 @@ break;
 }
 }
 else {
-return refuse(validate78, instancePath+path318, 14);
+return refuse(validate78, instancePath+path331, 14);
 }
 }
 }
@@ -18344,11 +18778,11 @@ let data6 = data.password;
 if(true){
 if(isString(data6)){
 if(isLonger(data6, 2000)){
-return refuse(validate78, instancePath+path68, 189);
+return refuse(validate78, instancePath+path69, 189);
 }
 }
 else {
-return refuse(validate78, instancePath+path68, 1);
+return refuse(validate78, instancePath+path69, 1);
 }
 }
 }
@@ -18367,22 +18801,22 @@ if(data.comment !== undefined){
 let data8 = data.comment;
 if(true){
 if(isString(data8)){
-if(!pattern258.test(data8)){
-return refuse(validate78, instancePath+path221, 190);
+if(!pattern261.test(data8)){
+return refuse(validate78, instancePath+path235, 190);
 }
 else {
 if(isLonger(data8, 200)){
-return refuse(validate78, instancePath+path221, 25);
+return refuse(validate78, instancePath+path235, 25);
 }
 else {
 if(data8.length < 1){
-return refuse(validate78, instancePath+path221, 21);
+return refuse(validate78, instancePath+path235, 21);
 }
 }
 }
 }
 else {
-return refuse(validate78, instancePath+path221, 1);
+return refuse(validate78, instancePath+path235, 1);
 }
 }
 }
@@ -18393,17 +18827,17 @@ if(data.home !== undefined){
 let data9 = data.home;
 if(true){
 if(isString(data9)){
-if(!pattern43.test(data9)){
-return refuse(validate78, instancePath+path320, 70);
+if(!pattern46.test(data9)){
+return refuse(validate78, instancePath+path333, 71);
 }
 else {
 if(isLonger(data9, 4096)){
-return refuse(validate78, instancePath+path320, 34);
+return refuse(validate78, instancePath+path333, 34);
 }
 }
 }
 else {
-return refuse(validate78, instancePath+path320, 1);
+return refuse(validate78, instancePath+path333, 1);
 }
 }
 }
@@ -18414,17 +18848,17 @@ if(data.shell !== undefined){
 let data10 = data.shell;
 if(true){
 if(isString(data10)){
-if(!pattern43.test(data10)){
-return refuse(validate78, instancePath+path321, 70);
+if(!pattern46.test(data10)){
+return refuse(validate78, instancePath+path334, 71);
 }
 else {
 if(isLonger(data10, 4096)){
-return refuse(validate78, instancePath+path321, 34);
+return refuse(validate78, instancePath+path334, 34);
 }
 }
 }
 else {
-return refuse(validate78, instancePath+path321, 1);
+return refuse(validate78, instancePath+path334, 1);
 }
 }
 }
@@ -18432,7 +18866,7 @@ else {
 }
 if(true){
 if(typeof data.system !== "boolean"){
-return refuse(validate78, instancePath+path242, 28);
+return refuse(validate78, instancePath+path256, 28);
 }
 if(true){
 if(data.createHome !== undefined){
@@ -18466,8 +18900,8 @@ return errors === 0;
 
 export const params_wait = validate79;
 const schema89 = {"properties":{"name":0,"port":0,"host":0,"url":0,"status":0,"command":0,"path":0,"timeoutMs":0,"everyMs":0}};
-const pattern261 = new RegExp("^[A-Za-z0-9:_.-]{1,253}$", "u");
-const pattern262 = new RegExp("^https?:\\/\\/[^\\s]+$", "u");
+const pattern264 = new RegExp("^[A-Za-z0-9:_.-]{1,253}$", "u");
+const pattern265 = new RegExp("^https?:\\/\\/[^\\s]+$", "u");
 
 function validate79(data, {instancePath=""}={}){
 let vErrors = null;
@@ -18522,16 +18956,16 @@ if(true){
 if(data.port !== undefined){
 let data1 = data.port;
 if(!(isInteger(data1))){
-return refuse(validate79, instancePath+path59, 3);
+return refuse(validate79, instancePath+path60, 3);
 }
 if(true){
 if(isNumber(data1)){
 if(data1 > 65535 || isNaN(data1)){
-return refuse(validate79, instancePath+path59, 43);
+return refuse(validate79, instancePath+path60, 43);
 }
 else {
 if(data1 < 1 || isNaN(data1)){
-return refuse(validate79, instancePath+path59, 5);
+return refuse(validate79, instancePath+path60, 5);
 }
 }
 }
@@ -18543,7 +18977,7 @@ if(true){
 let data2 = data.host;
 if(true){
 if(isString(data2)){
-if(!pattern261.test(data2)){
+if(!pattern264.test(data2)){
 return refuse(validate79, instancePath+path2, 191);
 }
 }
@@ -18556,17 +18990,17 @@ if(data.url !== undefined){
 let data3 = data.url;
 if(true){
 if(isString(data3)){
-if(!pattern262.test(data3)){
-return refuse(validate79, instancePath+path61, 192);
+if(!pattern265.test(data3)){
+return refuse(validate79, instancePath+path62, 192);
 }
 else {
 if(isLonger(data3, 2048)){
-return refuse(validate79, instancePath+path61, 47);
+return refuse(validate79, instancePath+path62, 47);
 }
 }
 }
 else {
-return refuse(validate79, instancePath+path61, 1);
+return refuse(validate79, instancePath+path62, 1);
 }
 }
 }
@@ -18577,27 +19011,27 @@ let data4 = data.status;
 if(true){
 if(isArray(data4)){
 if(data4.length > 20){
-return refuse(validate79, instancePath+path322, 74);
+return refuse(validate79, instancePath+path335, 75);
 }
 else {
 if(data4.length < 1){
-return refuse(validate79, instancePath+path322, 41);
+return refuse(validate79, instancePath+path335, 41);
 }
 else {
 const len0 = data4.length;
 for(let i0=0; i0<len0; i0++){
 let data5 = data4[i0];
 if(!(isInteger(data5))){
-return refuse(validate79, instancePath+path323 + i0, 3);
+return refuse(validate79, instancePath+path336 + i0, 3);
 }
 if(true){
 if(isNumber(data5)){
 if(data5 > 599 || isNaN(data5)){
-return refuse(validate79, instancePath+path323 + i0, 193);
+return refuse(validate79, instancePath+path336 + i0, 193);
 }
 else {
 if(data5 < 100 || isNaN(data5)){
-return refuse(validate79, instancePath+path323 + i0, 45);
+return refuse(validate79, instancePath+path336 + i0, 45);
 }
 }
 }
@@ -18610,7 +19044,7 @@ break;
 }
 }
 else {
-return refuse(validate79, instancePath+path322, 14);
+return refuse(validate79, instancePath+path335, 14);
 }
 }
 if(true){
@@ -18619,11 +19053,11 @@ let data6 = data.command;
 if(true){
 if(isArray(data6)){
 if(data6.length > 256){
-return refuse(validate79, instancePath+path82, 51);
+return refuse(validate79, instancePath+path83, 51);
 }
 else {
 if(data6.length < 1){
-return refuse(validate79, instancePath+path82, 41);
+return refuse(validate79, instancePath+path83, 41);
 }
 else {
 const len1 = data6.length;
@@ -18632,11 +19066,11 @@ let data7 = data6[i1];
 if(true){
 if(isString(data7)){
 if(isLonger(data7, 65536)){
-return refuse(validate79, instancePath+path147 + i1, 27);
+return refuse(validate79, instancePath+path161 + i1, 27);
 }
 }
 else {
-return refuse(validate79, instancePath+path147 + i1, 1);
+return refuse(validate79, instancePath+path161 + i1, 1);
 }
 }
 if(!true){
@@ -18647,7 +19081,7 @@ break;
 }
 }
 else {
-return refuse(validate79, instancePath+path82, 14);
+return refuse(validate79, instancePath+path83, 14);
 }
 }
 }
@@ -18658,17 +19092,17 @@ if(data.path !== undefined){
 let data8 = data.path;
 if(true){
 if(isString(data8)){
-if(!pattern43.test(data8)){
-return refuse(validate79, instancePath+path64, 70);
+if(!pattern46.test(data8)){
+return refuse(validate79, instancePath+path65, 71);
 }
 else {
 if(isLonger(data8, 4096)){
-return refuse(validate79, instancePath+path64, 34);
+return refuse(validate79, instancePath+path65, 34);
 }
 }
 }
 else {
-return refuse(validate79, instancePath+path64, 1);
+return refuse(validate79, instancePath+path65, 1);
 }
 }
 }
@@ -18677,16 +19111,16 @@ else {
 if(true){
 let data9 = data.timeoutMs;
 if(!(isInteger(data9))){
-return refuse(validate79, instancePath+path60, 3);
+return refuse(validate79, instancePath+path61, 3);
 }
 if(true){
 if(isNumber(data9)){
 if(data9 > 86400000 || isNaN(data9)){
-return refuse(validate79, instancePath+path60, 57);
+return refuse(validate79, instancePath+path61, 57);
 }
 else {
 if(data9 < 1000 || isNaN(data9)){
-return refuse(validate79, instancePath+path60, 16);
+return refuse(validate79, instancePath+path61, 16);
 }
 }
 }
@@ -18694,16 +19128,16 @@ return refuse(validate79, instancePath+path60, 16);
 if(true){
 let data10 = data.everyMs;
 if(!(isInteger(data10))){
-return refuse(validate79, instancePath+path324, 3);
+return refuse(validate79, instancePath+path337, 3);
 }
 if(true){
 if(isNumber(data10)){
 if(data10 > 600000 || isNaN(data10)){
-return refuse(validate79, instancePath+path324, 15);
+return refuse(validate79, instancePath+path337, 15);
 }
 else {
 if(data10 < 100 || isNaN(data10)){
-return refuse(validate79, instancePath+path324, 45);
+return refuse(validate79, instancePath+path337, 45);
 }
 }
 }
@@ -18823,6 +19257,7 @@ const texts = [
 "must match pattern \"^[0-9a-z-]{4,40}$\"",
 "must NOT have more than 20000 items",
 "must match pattern \"^([a-z][a-z0-9-]{0,62}\\.)?[a-z][a-zA-Z0-9]{0,40}$\"",
+"must NOT have more than 100 items",
 "must NOT have more than 4200 characters",
 "must NOT have fewer than 3 characters",
 "must match pattern \"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$\"",
@@ -18841,7 +19276,6 @@ const texts = [
 "must be <= 4095",
 "must be <= 10",
 "must be <= 100",
-"must NOT have more than 100 items",
 "must match pattern \"^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$\"",
 "must be <= 1099511627776",
 "must be <= 1000000",
@@ -19006,275 +19440,288 @@ const path52 = "/checks";
 const path53 = "/checks/mayStop";
 const path54 = "/checks/mayStop/";
 const path55 = "/checks/noUndo";
-const path56 = "/asks";
-const path57 = "/asks/";
-const path58 = "/ask";
-const path59 = "/port";
-const path60 = "/timeoutMs";
-const path61 = "/url";
-const path62 = "/headers";
-const path63 = "/headers/Host";
-const path64 = "/path";
-const path65 = "/as";
-const path66 = "/words";
-const path67 = "/words/";
-const path68 = "/password";
-const path69 = "/argv";
-const path70 = "/argv/";
-const path71 = "/group";
-const path72 = "/reads";
-const path73 = "/ports";
-const path74 = "/ports/";
-const path75 = "/transport";
-const path76 = "/forMs";
-const path77 = "/unit";
-const path78 = "/lines";
-const path79 = "/withinMs";
-const path80 = "/units";
-const path81 = "/units/";
-const path82 = "/command";
-const path83 = "/tty";
-const path84 = "/interactive";
-const path85 = "/interactive/columns";
-const path86 = "/interactive/rows";
-const path87 = "/window";
-const path88 = "/stream";
-const path89 = "/bytes";
-const path90 = "/at";
-const path91 = "/last";
-const path92 = "/size";
-const path93 = "/size/columns";
-const path94 = "/size/rows";
-const path95 = "/worker";
-const path96 = "/of";
-const path97 = "/certificate";
-const path98 = "/admitted";
-const path99 = "/signature";
-const path100 = "/schema";
-const path101 = "/formerly";
-const path102 = "/formerly/";
-const path103 = "/undo";
-const path104 = "/resources";
-const path105 = "/resources/";
-const path106 = "/kind";
-const path107 = "/key";
-const path108 = "/params";
-const path109 = "/remove";
-const path110 = "/parallel";
-const path111 = "/onlyIf";
-const path112 = "/onlyIf/";
-const path113 = "/guardWrites";
-const path114 = "/pack";
-const path115 = "/source";
-const path116 = "/source/file";
-const path117 = "/source/line";
-const path118 = "/source/column";
-const path119 = "/elsewhere";
-const path120 = "/elsewhere/";
-const path121 = "/prepares";
-const path122 = "/secrets";
-const path123 = "/secrets/";
-const path124 = "/uris";
-const path125 = "/uris/";
-const path126 = "/suites";
-const path127 = "/suites/";
-const path128 = "/components";
-const path129 = "/components/";
-const path130 = "/types";
-const path131 = "/types/";
-const path132 = "/architectures";
-const path133 = "/architectures/";
-const path134 = "/keyFile";
-const path135 = "/trusted";
-const path136 = "/sha256";
-const path137 = "/headers/";
-const path138 = "/format";
-const path139 = "/mode";
-const path140 = "/strip";
-const path141 = "/keep";
-const path142 = "/previous";
-const path143 = "/previous/";
-const path144 = "/owner";
-const path145 = "/maxBytes";
-const path146 = "/maxEntries";
-const path147 = "/command/";
-const path148 = "/fact";
-const path149 = "/equals";
-const path150 = "/atLeast";
-const path151 = "/contains";
-const path152 = "/warning";
-const path153 = "/hint";
-const path154 = "/user";
-const path155 = "/options";
-const path156 = "/exclusive/except";
-const path157 = "/exclusive/except/";
-const path158 = "/keyPath";
-const path159 = "/pair";
-const path160 = "/pair/certificate";
-const path161 = "/pair/key";
-const path162 = "/authority";
-const path163 = "/authority/certificate";
-const path164 = "/authority/key";
-const path165 = "/from";
-const path166 = "/names";
-const path167 = "/names/";
-const path168 = "/usages";
-const path169 = "/usages/";
-const path170 = "/keyType";
-const path171 = "/days";
-const path172 = "/renewDays";
-const path173 = "/keyMode";
-const path174 = "/unless";
-const path175 = "/unless/";
-const path176 = "/runOn/";
-const path177 = "/creates";
-const path178 = "/directory";
-const path179 = "/environment";
-const path180 = "/environment/";
-const path181 = "/mayStop";
-const path182 = "/mayStop/";
-const path183 = "/onInterrupted";
-const path184 = "/image";
-const path185 = "/archive";
-const path186 = "/archive/sha256";
-const path187 = "/archive/id";
-const path188 = "/engine";
-const path189 = "/volumes";
-const path190 = "/volumes/";
-const path191 = "/network";
-const path192 = "/options/";
-const path193 = "/after";
-const path194 = "/after/";
-const path195 = "/stopSeconds";
-const path196 = "/schedule";
-const path197 = "/urls";
-const path198 = "/urls/";
-const path199 = "/metalink";
-const path200 = "/mirrorlist";
-const path201 = "/priority";
-const path202 = "/values";
-const path203 = "/values/";
-const path204 = "/ttl";
-const path205 = "/server";
-const path206 = "/except";
-const path207 = "/except/";
-const path208 = "/encoding";
-const path209 = "/seed";
-const path210 = "/keys";
-const path211 = "/keys/";
-const path212 = "/absentKeys";
-const path213 = "/absentKeys/";
-const path214 = "/lines/";
-const path215 = "/line";
-const path216 = "/match";
-const path217 = "/before";
-const path218 = "/blocks";
-const path219 = "/blocks/";
-const path220 = "/marks";
-const path221 = "/comment";
-const path222 = "/validate";
-const path223 = "/validate/";
-const path224 = "/device";
-const path225 = "/label";
-const path226 = "/ingress";
-const path227 = "/ingress/";
-const path228 = "/protocol";
-const path229 = "/peers";
-const path230 = "/peers/";
-const path231 = "/action";
-const path232 = "/egress";
-const path233 = "/egress/";
-const path234 = "/ingressPolicy";
-const path235 = "/publishedPorts";
-const path236 = "/egressPolicy";
-const path237 = "/undoAfterMs";
-const path238 = "/repository";
-const path239 = "/ref";
-const path240 = "/depth";
-const path241 = "/gid";
-const path242 = "/system";
-const path243 = "/apply";
-const path244 = "/apply/";
-const path245 = "/address";
-const path246 = "/address/";
-const path247 = "/aliases";
-const path248 = "/aliases/";
-const path249 = "/enabled";
-const path250 = "/defrag";
-const path251 = "/domain";
-const path252 = "/soft";
-const path253 = "/soft/";
-const path254 = "/hard";
-const path255 = "/hard/";
-const path256 = "/target";
-const path257 = "/expected";
-const path258 = "/expected/";
-const path259 = "/waitingFor";
-const path260 = "/charset";
-const path261 = "/paths";
-const path262 = "/paths/";
-const path263 = "/every";
-const path264 = "/create";
-const path265 = "/create/mode";
-const path266 = "/create/owner";
-const path267 = "/create/group";
-const path268 = "/runAs";
-const path269 = "/runAs/user";
-const path270 = "/runAs/group";
-const path271 = "/afterwards";
-const path272 = "/afterwards/";
-const path273 = "/characterSet";
-const path274 = "/collation";
-const path275 = "/server/host";
-const path276 = "/server/port";
-const path277 = "/server/optionFile";
-const path278 = "/database";
-const path279 = "/table";
-const path280 = "/privileges";
-const path281 = "/privileges/";
-const path282 = "/socket";
-const path283 = "/replaces";
-const path284 = "/replaces/";
-const path285 = "/only";
-const path286 = "/locale";
-const path287 = "/server/user";
-const path288 = "/server/passwordFile";
-const path289 = "/server/sslMode";
-const path290 = "/server/authority";
-const path291 = "/server/service";
-const path292 = "/privilege";
-const path293 = "/on";
-const path294 = "/role";
-const path295 = "/requirements";
-const path296 = "/python";
-const path297 = "/when";
-const path298 = "/quietWithinMs";
-const path299 = "/restartOn/";
-const path300 = "/reloadOn/";
-const path301 = "/reloadCommand";
-const path302 = "/reloadCommand/";
-const path303 = "/restart";
-const path304 = "/undoFailedRestart";
-const path305 = "/undoFailedRestart/unlessChanged";
-const path306 = "/undoFailedRestart/unlessChanged/";
-const path307 = "/sizeMiB";
-const path308 = "/value";
-const path309 = "/calendar";
-const path310 = "/environmentFile";
-const path311 = "/mutex";
-const path312 = "/mutexWaitMs";
-const path313 = "/zone";
-const path314 = "/dropIn";
-const path315 = "/finding";
-const path316 = "/reason";
-const path317 = "/uid";
-const path318 = "/groups";
-const path319 = "/groups/";
-const path320 = "/home";
-const path321 = "/shell";
-const path322 = "/status";
-const path323 = "/status/";
-const path324 = "/everyMs";
+const path56 = "/due";
+const path57 = "/asks";
+const path58 = "/asks/";
+const path59 = "/ask";
+const path60 = "/port";
+const path61 = "/timeoutMs";
+const path62 = "/url";
+const path63 = "/headers";
+const path64 = "/headers/Host";
+const path65 = "/path";
+const path66 = "/as";
+const path67 = "/words";
+const path68 = "/words/";
+const path69 = "/password";
+const path70 = "/argv";
+const path71 = "/argv/";
+const path72 = "/group";
+const path73 = "/reads";
+const path74 = "/ports";
+const path75 = "/ports/";
+const path76 = "/transport";
+const path77 = "/forMs";
+const path78 = "/unit";
+const path79 = "/lines";
+const path80 = "/withinMs";
+const path81 = "/units";
+const path82 = "/units/";
+const path83 = "/command";
+const path84 = "/tty";
+const path85 = "/interactive";
+const path86 = "/interactive/columns";
+const path87 = "/interactive/rows";
+const path88 = "/window";
+const path89 = "/stream";
+const path90 = "/bytes";
+const path91 = "/at";
+const path92 = "/last";
+const path93 = "/size";
+const path94 = "/size/columns";
+const path95 = "/size/rows";
+const path96 = "/worker";
+const path97 = "/of";
+const path98 = "/certificate";
+const path99 = "/admitted";
+const path100 = "/signature";
+const path101 = "/schema";
+const path102 = "/formerly";
+const path103 = "/formerly/";
+const path104 = "/undo";
+const path105 = "/resources";
+const path106 = "/resources/";
+const path107 = "/kind";
+const path108 = "/key";
+const path109 = "/params";
+const path110 = "/remove";
+const path111 = "/parallel";
+const path112 = "/onlyIf";
+const path113 = "/onlyIf/";
+const path114 = "/guardWrites";
+const path115 = "/pack";
+const path116 = "/paths";
+const path117 = "/paths/files";
+const path118 = "/paths/files/";
+const path119 = "/paths/trees";
+const path120 = "/paths/trees/";
+const path121 = "/paths/edits";
+const path122 = "/paths/edits/";
+const path123 = "/paths/data";
+const path124 = "/paths/data/";
+const path125 = "/paths/needs";
+const path126 = "/paths/needs/";
+const path127 = "/paths/clears";
+const path128 = "/paths/clears/";
+const path129 = "/source";
+const path130 = "/source/file";
+const path131 = "/source/line";
+const path132 = "/source/column";
+const path133 = "/elsewhere";
+const path134 = "/elsewhere/";
+const path135 = "/prepares";
+const path136 = "/secrets";
+const path137 = "/secrets/";
+const path138 = "/uris";
+const path139 = "/uris/";
+const path140 = "/suites";
+const path141 = "/suites/";
+const path142 = "/components";
+const path143 = "/components/";
+const path144 = "/types";
+const path145 = "/types/";
+const path146 = "/architectures";
+const path147 = "/architectures/";
+const path148 = "/keyFile";
+const path149 = "/trusted";
+const path150 = "/sha256";
+const path151 = "/headers/";
+const path152 = "/format";
+const path153 = "/mode";
+const path154 = "/strip";
+const path155 = "/keep";
+const path156 = "/previous";
+const path157 = "/previous/";
+const path158 = "/owner";
+const path159 = "/maxBytes";
+const path160 = "/maxEntries";
+const path161 = "/command/";
+const path162 = "/fact";
+const path163 = "/equals";
+const path164 = "/atLeast";
+const path165 = "/contains";
+const path166 = "/warning";
+const path167 = "/hint";
+const path168 = "/user";
+const path169 = "/options";
+const path170 = "/exclusive/except";
+const path171 = "/exclusive/except/";
+const path172 = "/keyPath";
+const path173 = "/pair";
+const path174 = "/pair/certificate";
+const path175 = "/pair/key";
+const path176 = "/authority";
+const path177 = "/authority/certificate";
+const path178 = "/authority/key";
+const path179 = "/from";
+const path180 = "/names";
+const path181 = "/names/";
+const path182 = "/usages";
+const path183 = "/usages/";
+const path184 = "/keyType";
+const path185 = "/days";
+const path186 = "/renewDays";
+const path187 = "/keyMode";
+const path188 = "/unless";
+const path189 = "/unless/";
+const path190 = "/runOn/";
+const path191 = "/creates";
+const path192 = "/directory";
+const path193 = "/environment";
+const path194 = "/environment/";
+const path195 = "/mayStop";
+const path196 = "/mayStop/";
+const path197 = "/onInterrupted";
+const path198 = "/image";
+const path199 = "/archive";
+const path200 = "/archive/sha256";
+const path201 = "/archive/id";
+const path202 = "/engine";
+const path203 = "/volumes";
+const path204 = "/volumes/";
+const path205 = "/network";
+const path206 = "/options/";
+const path207 = "/after";
+const path208 = "/after/";
+const path209 = "/stopSeconds";
+const path210 = "/schedule";
+const path211 = "/urls";
+const path212 = "/urls/";
+const path213 = "/metalink";
+const path214 = "/mirrorlist";
+const path215 = "/priority";
+const path216 = "/values";
+const path217 = "/values/";
+const path218 = "/ttl";
+const path219 = "/server";
+const path220 = "/except";
+const path221 = "/except/";
+const path222 = "/encoding";
+const path223 = "/seed";
+const path224 = "/keys";
+const path225 = "/keys/";
+const path226 = "/absentKeys";
+const path227 = "/absentKeys/";
+const path228 = "/lines/";
+const path229 = "/line";
+const path230 = "/match";
+const path231 = "/before";
+const path232 = "/blocks";
+const path233 = "/blocks/";
+const path234 = "/marks";
+const path235 = "/comment";
+const path236 = "/validate";
+const path237 = "/validate/";
+const path238 = "/device";
+const path239 = "/label";
+const path240 = "/ingress";
+const path241 = "/ingress/";
+const path242 = "/protocol";
+const path243 = "/peers";
+const path244 = "/peers/";
+const path245 = "/action";
+const path246 = "/egress";
+const path247 = "/egress/";
+const path248 = "/ingressPolicy";
+const path249 = "/publishedPorts";
+const path250 = "/egressPolicy";
+const path251 = "/undoAfterMs";
+const path252 = "/repository";
+const path253 = "/ref";
+const path254 = "/depth";
+const path255 = "/gid";
+const path256 = "/system";
+const path257 = "/apply";
+const path258 = "/apply/";
+const path259 = "/address";
+const path260 = "/address/";
+const path261 = "/aliases";
+const path262 = "/aliases/";
+const path263 = "/enabled";
+const path264 = "/defrag";
+const path265 = "/domain";
+const path266 = "/soft";
+const path267 = "/soft/";
+const path268 = "/hard";
+const path269 = "/hard/";
+const path270 = "/target";
+const path271 = "/expected";
+const path272 = "/expected/";
+const path273 = "/waitingFor";
+const path274 = "/charset";
+const path275 = "/paths/";
+const path276 = "/every";
+const path277 = "/create";
+const path278 = "/create/mode";
+const path279 = "/create/owner";
+const path280 = "/create/group";
+const path281 = "/runAs";
+const path282 = "/runAs/user";
+const path283 = "/runAs/group";
+const path284 = "/afterwards";
+const path285 = "/afterwards/";
+const path286 = "/characterSet";
+const path287 = "/collation";
+const path288 = "/server/host";
+const path289 = "/server/port";
+const path290 = "/server/optionFile";
+const path291 = "/database";
+const path292 = "/table";
+const path293 = "/privileges";
+const path294 = "/privileges/";
+const path295 = "/socket";
+const path296 = "/replaces";
+const path297 = "/replaces/";
+const path298 = "/only";
+const path299 = "/locale";
+const path300 = "/server/user";
+const path301 = "/server/passwordFile";
+const path302 = "/server/sslMode";
+const path303 = "/server/authority";
+const path304 = "/server/service";
+const path305 = "/privilege";
+const path306 = "/on";
+const path307 = "/role";
+const path308 = "/requirements";
+const path309 = "/python";
+const path310 = "/when";
+const path311 = "/quietWithinMs";
+const path312 = "/restartOn/";
+const path313 = "/reloadOn/";
+const path314 = "/reloadCommand";
+const path315 = "/reloadCommand/";
+const path316 = "/restart";
+const path317 = "/undoFailedRestart";
+const path318 = "/undoFailedRestart/unlessChanged";
+const path319 = "/undoFailedRestart/unlessChanged/";
+const path320 = "/sizeMiB";
+const path321 = "/value";
+const path322 = "/calendar";
+const path323 = "/environmentFile";
+const path324 = "/mutex";
+const path325 = "/mutexWaitMs";
+const path326 = "/zone";
+const path327 = "/dropIn";
+const path328 = "/finding";
+const path329 = "/reason";
+const path330 = "/uid";
+const path331 = "/groups";
+const path332 = "/groups/";
+const path333 = "/home";
+const path334 = "/shell";
+const path335 = "/status";
+const path336 = "/status/";
+const path337 = "/everyMs";
 
 export const messageTypes = ["welcome","acknowledge","catalog","plan","apply","cancel","question","command","outputRead","type","resize","hangUp","exchange","gather","outputHeld","certificate","packs","addresses","restart","goAway"];
 export const params = { absent: params_absent, alternatives: params_alternatives, aptRepository: params_aptRepository, artifact: params_artifact, assert: params_assert, authorizedKey: params_authorizedKey, certificate: params_certificate, command: params_command, compose: params_compose, container: params_container, cron: params_cron, directory: params_directory, dnfModule: params_dnfModule, dnfRepository: params_dnfRepository, dnsRecord: params_dnsRecord, exclusive: params_exclusive, file: params_file, filesystem: params_filesystem, firewall: params_firewall, git: params_git, group: params_group, guardedFile: params_guardedFile, hostname: params_hostname, hostsEntry: params_hostsEntry, hugepages: params_hugepages, kernelModule: params_kernelModule, limits: params_limits, link: params_link, liveSettings: params_liveSettings, locale: params_locale, logRotate: params_logRotate, mount: params_mount, mysqlDatabase: params_mysqlDatabase, mysqlGrant: params_mysqlGrant, mysqlUser: params_mysqlUser, package: params_package, packageUpdates: params_packageUpdates, postgresDatabase: params_postgresDatabase, postgresExtension: params_postgresExtension, postgresGrant: params_postgresGrant, postgresUser: params_postgresUser, pythonEnv: params_pythonEnv, reboot: params_reboot, selinuxBoolean: params_selinuxBoolean, selinuxFileContext: params_selinuxFileContext, selinuxPort: params_selinuxPort, service: params_service, sudoers: params_sudoers, swap: params_swap, sysctl: params_sysctl, timer: params_timer, timezone: params_timezone, unit: params_unit, unmanaged: params_unmanaged, user: params_user, wait: params_wait };

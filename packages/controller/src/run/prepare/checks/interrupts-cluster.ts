@@ -1,4 +1,4 @@
-import type { Fault, HostName, InstanceId, InterruptedCluster, RunEvent, Sha256 } from '@rolecall/protocol';
+import type { Change, Fault, HostName, InstanceId, InterruptedCluster, RunEvent, Sha256 } from '@rolecall/protocol';
 import { diagnostic } from '@rolecall/protocol/diagnostic';
 import { titleOf } from '@rolecall/protocol/id-parts';
 import { resourcesIn } from '../../../content/blobs/resources-in.ts';
@@ -7,7 +7,13 @@ import { AppliedClusters, type ClusterName, clusterKey } from '../../../plan/ava
 import type { DownMember } from '../../../plan/availability/health-checker.ts';
 import { type HostMember, HostMembers } from '../../../plan/availability/host-members.ts';
 import { stopOfMember } from '../../../plan/availability/stop-of-member.ts';
-import { type CausedStop, likelyChanges, stopsIn, stopsOfAction } from '../../../plan/availability/stops.ts';
+import {
+  type CausedStop,
+  likelyChanges,
+  type Resource,
+  stopsIn,
+  stopsOfAction,
+} from '../../../plan/availability/stops.ts';
 import { cached } from '../../../plan/cached.ts';
 import { DOWNTIME_HINT, listReasons, MAX_NAMED } from '../../../plan/downtime-refusal.ts';
 import { barrierId } from '../../../plan/graph/graph.ts';
@@ -15,6 +21,7 @@ import { mapWithConcurrency, type PlanDeps, type Prepared, type PreparedInstance
 import { workOn } from '../../../plan/jobs/completion-check.ts';
 import { noted } from '../../../plan/notes.ts';
 import { indexOfHost } from '../../../plan/selection/host-index.ts';
+import { appliedRowsOn } from '../../../store/applied/applied.ts';
 import { RoundIndex } from '../../schedule/round-index.ts';
 import { mustGoTogether } from '../../schedule/together.ts';
 import type { InstanceState } from '../../state/instance-state.ts';
@@ -131,7 +138,22 @@ class InterruptionPlanner {
       .onHost(host)
       .filter(mayPrecede)
       .flatMap((other) => other.planned?.changes ?? []);
-    return stopsIn(resources, planned.changes, otherChanges);
+    return stopsIn(
+      [...resources, ...(await this.#triggered(host, planned.changes, resources))],
+      planned.changes,
+      otherChanges,
+    );
+  }
+
+  /** Returns the commands of other roles that a plan triggers. */
+  async #triggered(host: HostName, changes: readonly Change[], own: readonly Resource[]): Promise<readonly Resource[]> {
+    const keys = new Set(
+      changes.filter(({ kind, action }) => kind === 'command' && action === 'run').map(({ key }) => key),
+    );
+    for (const { kind, key } of own) if (kind === 'command') keys.delete(key);
+    const applied = keys.size === 0 ? [] : await appliedRowsOn(this.#planning.services.database, host);
+    const resources = await Promise.all(applied.map(({ catalog }) => this.#resourcesOf(catalog)));
+    return resources.flat().filter(({ kind, key }) => kind === 'command' && keys.has(key));
   }
 
   async #stopsOfJob({ instance, host, planned }: InstanceState): Promise<readonly CausedStop[]> {

@@ -1,6 +1,4 @@
 import { jointRemovalNotes } from '../joint-removals.ts';
-import { keptContentNotes } from '../kept-contents.ts';
-import { missedTriggerNotes } from '../missed-triggers.ts';
 import { refusedRemovals } from '../refused-removals.ts';
 import { uncheckedRemovalNotes } from '../unchecked-removals.ts';
 import type { Check } from './check.ts';
@@ -9,9 +7,7 @@ import type { Check } from './check.ts';
 export const removals: Check = {
   refuse: ({ planning, run, nodes }) => refusedRemovals(planning.services, run, [...nodes]),
   report: async ({ planning: { services }, run }) => [
-    ...keptContentNotes(run),
     ...(await jointRemovalNotes(services, run)),
-    ...(await missedTriggerNotes(services, run)),
     ...(await uncheckedRemovalNotes(services, run)),
   ],
 };

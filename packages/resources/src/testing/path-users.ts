@@ -1,0 +1,90 @@
+// A resource for every way in which a kind uses a path. The controller's and the agent's tests try to delete each.
+import type { CatalogResource } from '@rolecall/protocol';
+
+const P = '/srv/shop/data';
+const service = (text: string) => ({ directory: '/opt/shop', content: `services:\n  db:\n    ${text}` });
+
+/** The kind, its parameters, and the path that they use. */
+const USES: readonly (readonly [kind: string, params: object, path?: string])[] = [
+  ['alternatives', { path: P }],
+  ['aptRepository', {}, '/etc/apt/sources.list.d/shop.sources'],
+  ['aptRepository', { key: 'KEY' }, '/etc/apt/keyrings/shop.asc'],
+  ['aptRepository', { keyFile: P }],
+  ['artifact', { path: P, version: '1' }],
+  ['authorizedKey', { user: 'shop' }, '/home/shop/.ssh/authorized_keys'],
+  ['certificate', { path: P, keyPath: '/etc/key' }],
+  ['certificate', { path: '/etc/certificate', keyPath: P }],
+  ['compose', { directory: P, content: '{}' }],
+  ['compose', service(`volumes: ['${P}:/data']`)],
+  ['compose', service('volumes: [{ type: bind, source: ../../srv/shop/data, target: /data }]')],
+  ['compose', { ...service(`volumes: ['\${DATA:-/tmp}/data:/data']`), environment: { DATA: '/srv/shop' } }],
+  ['compose', service(`env_file: ${P}`)],
+  ['compose', { directory: '/opt/shop', content: `volumes: { db: { driver_opts: { o: bind, device: ${P} } } }` }],
+  ['compose', { directory: '/opt/shop', content: `secrets: { db: { file: ${P} } }` }],
+  ['container', {}, '/etc/systemd/system/shop.service'],
+  ['container', {}, '/etc/rolecall-containers/shop.env'],
+  ['container', { volumes: [`${P}:/data`] }],
+  ['container', { volumes: ['/srv//shop/./data/:/data:ro'] }],
+  ['container', { options: ['-v', `${P}:/data`] }],
+  ['container', { options: [`--mount=type=bind,src=${P},dst=/data`] }],
+  ['container', { options: [`--env-file=${P}`] }],
+  ['cron', {}, '/etc/cron.d/shop'],
+  ['directory', { path: P }],
+  ['dnfModule', {}, '/etc/dnf/modules.d/shop.module'],
+  ['dnfRepository', {}, '/etc/yum.repos.d/shop.repo'],
+  ['dnfRepository', { keyFile: P }],
+  ['dnsRecord', { keyFile: P }],
+  ['file', { path: P, content: '' }],
+  ['file', { path: P, lines: [] }],
+  ['filesystem', { device: '/dev/shop/data' }, '/dev/shop/data'],
+  ['firewall', {}, '/etc/rolecall-firewall/shop.nft'],
+  ['git', { path: P }],
+  ['git', { path: '/opt/shop', repository: P }],
+  ['group', {}, '/etc/group'],
+  ['guardedFile', { path: P }],
+  ['hostname', {}, '/etc/hostname'],
+  ['hostsEntry', {}, '/etc/hosts'],
+  ['hugepages', {}, '/etc/tmpfiles.d/rolecall-hugepages.conf'],
+  ['kernelModule', {}, '/etc/modprobe.d/rolecall-shop.conf'],
+  ['limits', { domain: 'shop' }, '/etc/security/limits.d/60-rolecall-shop.conf'],
+  ['link', { path: P, target: '/dev/null' }],
+  ['link', { path: '/opt/shop', target: '../srv/shop/data' }],
+  ['locale', {}, '/etc/default/locale'],
+  ['logRotate', {}, '/etc/logrotate.d/shop'],
+  ['mount', { path: P, source: 'tmpfs' }],
+  ['mount', { path: '/mnt/shop', source: P }],
+  ['mount', { path: '/mnt/shop', source: 'tmpfs' }, '/etc/systemd/system/mnt-shop.mount'],
+  ...['Database', 'Grant', 'User'].map((name) => [`mysql${name}`, { server: { optionFile: P } }] as const),
+  ...['Database', 'Extension', 'Grant', 'User'].flatMap((name) =>
+    ['passwordFile', 'authority'].map((file) => [`postgres${name}`, { server: { [file]: P } }] as const),
+  ),
+  ['pythonEnv', { path: P }],
+  ['pythonEnv', { path: '/opt/shop', requirements: P }],
+  ['pythonEnv', { path: '/opt/shop', python: P }],
+  ['sudoers', {}, '/etc/sudoers.d/shop'],
+  ['swap', { path: P, on: true }],
+  ['swap', { path: P, on: true, sizeMiB: 64 }],
+  ['sysctl', {}, '/etc/sysctl.d/60-rolecall-shop.conf'],
+  ['timer', {}, '/etc/systemd/system/shop.timer'],
+  ['timer', { directory: P }],
+  ['timer', { environmentFile: P }],
+  ['timezone', {}, '/etc/localtime'],
+  ['unit', { name: 'shop.service' }, '/etc/systemd/system/shop.service'],
+  ['unit', { name: 'shop.service', dropIn: 'limits' }, '/etc/systemd/system/shop.service.d/limits.conf'],
+  ['user', {}, '/home/shop'],
+  ['user', { home: P }],
+  ['user', { shell: P }],
+];
+
+const source = { file: 'site.ts', line: 1, column: 1 };
+const userOf = (kind: string, params: object, path: string, more = {}) => ({
+  title: `${kind} ${JSON.stringify(params)} at ${path}`,
+  resource: { kind, key: 'shop', params: { name: 'shop', ...params }, source, ...more } as unknown as CatalogResource,
+  path,
+});
+
+export const PATH_USERS = [
+  ...USES.map(([kind, params, path = P]) => userOf(kind, params, path)),
+  userOf('shop.store', {}, P, { paths: { data: [P] } }),
+  userOf('shop.file', {}, P, { key: P }),
+];
