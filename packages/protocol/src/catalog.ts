@@ -32,7 +32,7 @@ export const KindPaths = z.strictObject({
   trees: paths,
   /** Files and directories that it changes, and that outlive it. */
   edits: paths,
-  /** Where its programs keep data, such as a container's volumes. */
+  /** Directories in which its programs keep data, such as a container's volumes. */
   data: paths,
   /** Other paths that it depends on, such as a file with a password. */
   needs: paths,
@@ -53,7 +53,7 @@ export const CatalogResource = z.strictObject({
   guardWrites: z.literal(true).optional(),
   /** The pack that provides the kind. Omitted for built-in kinds. */
   pack: Sha256.optional(),
-  /** The paths that a custom kind declares. Those of a built-in kind follow from `params`. */
+  /** The paths that a custom kind declares. A built-in kind's paths follow from `params`. */
   paths: KindPaths.optional(),
   source: Source,
 });

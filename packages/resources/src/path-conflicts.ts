@@ -22,7 +22,7 @@ export interface PathConflict<Use, Deleted = Deletion> {
 
 /** Every way of using a path that its deletion would break. */
 export const IN_USE: readonly PathUse[] = ['files', 'trees', 'edits', 'data', 'needs'];
-/** What stays on the host when a resource is kept. */
+/** The paths that stay in use when a resource is kept. */
 export const KEPT: readonly PathUse[] = ['files', 'trees', 'edits', 'data'];
 
 export const isWithin = (tree: string, path: string): boolean => `${path}/`.startsWith(`${tree}/`);
@@ -34,8 +34,8 @@ export const deletionsOf = (resource: WithPaths, by: Deletion['by']): readonly D
   usesOf(resource, by === 'apply' ? ['clears'] : ['files', 'trees']).map((deleted) => ({ ...deleted, by }));
 
 /**
- * Returns what a resource protects from an `absent` in its own role. A role may create a path and delete it later, or
- * empty a directory and fill it again. Only an unconditional deletion of its data is certain to be a mistake.
+ * Returns the uses that are protected from an `absent` in the same role. A role may create a path and delete it later, or
+ * empty a directory and fill it again. Only an unconditional deletion of data is certain to be a mistake.
  */
 export const ownUsesAgainst = ({ onlyIf }: { readonly onlyIf?: unknown }): readonly PathUse[] =>
   onlyIf === undefined ? ['data'] : [];

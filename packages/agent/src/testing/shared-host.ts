@@ -7,7 +7,7 @@ import { TestSite } from './site.ts';
 interface Options {
   /** The new catalogs of the other roles in the run, by role. */
   readonly beside?: Readonly<Record<string, readonly CatalogResource[]>>;
-  /** What the controller adds about each of them. */
+  /** More fields for each of those siblings. */
   readonly details?: { readonly applied?: Sha256; readonly due?: true };
   readonly undo?: RunId;
 }
@@ -21,7 +21,7 @@ export function pathResource(kind: string, path: string, more: object = {}, para
   return { ...resource(kind, path, { path, value: 'on', content: '', ...params }), ...more };
 }
 
-/** Answers `realpath -mz` on a host whose only symbolic link is /alias, which points to the root directory. */
+/** Imitates `realpath -mz` on a host whose only symbolic link is /alias, which points to the root directory. */
 export async function fakeRealpath(argv: readonly string[]) {
   const stdout = argv.slice(3).map((path) => `${path.replace(/^\/alias(\/|$)/, '/')}\0`);
   return { exitCode: 0, signal: null, timedOut: false, stdout: stdout.join(''), stderr: '' };

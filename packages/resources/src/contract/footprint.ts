@@ -1,6 +1,6 @@
 /** The parts of the file system that a resource changes. A plan uses them to predict failures. */
 export interface Footprint {
-  /** Paths that it writes or removes. By default, those that its kind declares. */
+  /** Paths that it writes or removes. By default, the paths that its kind declares. */
   readonly paths?: readonly string[];
   /** Directories in which it may create anything. */
   readonly trees?: readonly string[];

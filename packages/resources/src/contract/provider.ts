@@ -95,7 +95,7 @@ export interface Provider<Params, State extends object> {
    * that are declared earlier, by path. Must not change anything.
    */
   foresee?(host: Host, change: Write<Params, State>, folders: ReadonlyMap<string, DeclaredFolder>): Promise<void>;
-  /** Describes what a write needs and creates. If omitted, a plan assumes that a write may create anything. */
+  /** Returns the prerequisites of a write, and the trees that it creates. If omitted, a plan assumes that a write may create anything. */
   footprint?(params: Params): Footprint;
   /** @deprecated Declare `paths` in `defineKind`, which also protects them from deletion. */
   managedPaths?(params: Params): readonly string[];

@@ -1,4 +1,4 @@
-// Where the kinds that are keyed by a name keep their files. Providers and `kind-paths.ts` share these.
+// The files of the kinds that are keyed by a name. Providers and `kind-paths.ts` share these.
 
 interface Named {
   readonly name: string;

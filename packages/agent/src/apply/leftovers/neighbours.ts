@@ -6,9 +6,9 @@ import { visitManaged } from '../managed/resources.ts';
 /** Another instance on this host. */
 export interface Neighbour {
   readonly instance: string;
-  /** What has been written for it so far. */
+  /** The resources that have been written for it so far. */
   readonly now: InstanceLedger;
-  /** What it declares once this run is over. */
+  /** The resources that it declares once this run is over. */
   readonly next: InstanceLedger;
   /** Set if it takes part in this run. */
   readonly sibling: Sibling | undefined;

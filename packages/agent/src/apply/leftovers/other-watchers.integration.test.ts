@@ -39,7 +39,7 @@ test('a role that is not in the run has the restart in its next plan', async () 
   expect((await host.plan('web', [conf('b'), web('setting:conf')])).lines).toEqual(['update web']);
 });
 
-test('the last role to drop a resource restarts the service of one that dropped it earlier', async () => {
+test('the last role to drop a resource restarts the service of a role that dropped it earlier', async () => {
   await begin(conf('a'));
   const beside = { web: [web()] };
   expect((await host.plan('other', [], { beside })).lines).toEqual(['remove conf', 'update web']);

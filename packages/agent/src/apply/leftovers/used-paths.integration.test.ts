@@ -1,5 +1,4 @@
-import { posix } from 'node:path';
-import { PATH_USERS } from '@rolecall/resources/path-users';
+import type { CatalogResource } from '@rolecall/protocol';
 import { resource } from '../../testing/memory.ts';
 import { pathResource, SharedHost } from '../../testing/shared-host.ts';
 
@@ -19,11 +18,10 @@ const tree = (path: string) => pathResource('directory', path, { remove: 'always
 const exists = (path: string): boolean => host.site.memory.settings.has(path);
 const other = resource('setting', 'other', { value: 'on' });
 
-type User = (typeof PATH_USERS)[number]['resource'];
-type Way = (path: string, user: User) => Promise<{ readonly isDeleted: boolean; readonly said: string }>;
+type Way = (path: string, user: CatalogResource) => Promise<{ readonly isDeleted: boolean; readonly said: string }>;
 
 const dropping =
-  (...remaining: User[]): Way =>
+  (...remaining: CatalogResource[]): Way =>
   async (path, user) => {
     await host.apply('layout', [...remaining, tree(path)]);
     const { fault, lines } = await host.apply('layout', remaining, { beside: { shop: [user] } });
@@ -51,10 +49,11 @@ describe.each(Object.entries(WAYS))('%s', (_, deleting) => {
     ['by name', ''],
     ['through a link', '/alias'],
   ])('%s', (__, prefix) => {
-    test.each(PATH_USERS)('spares $title', async ({ resource: user, path }) => {
-      expect(await deleting(prefix + posix.dirname(path), user)).toEqual({
+    test("spares a container's volume", async () => {
+      const container = resource('container', 'shop', { volumes: ['/srv/shop/data:/data'] });
+      expect(await deleting(`${prefix}/srv/shop`, container)).toEqual({
         isDeleted: false,
-        said: expect.stringContaining(`shop@db-1 declares ${user.kind} ${user.key}`),
+        said: expect.stringContaining('shop@db-1 declares container shop, which uses /srv/shop/data'),
       });
     });
 

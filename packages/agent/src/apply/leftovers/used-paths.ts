@@ -21,7 +21,7 @@ import { conflictsOnHost } from './path-aliases.ts';
 import { formatKeepReason } from './removal-action.ts';
 import { keptProvider, UNSEEN } from './removal-providers.ts';
 
-/** What is declared on the host once the run is over. */
+/** The declarations on the host once the run is over. */
 export interface Surroundings {
   readonly instance: string;
   readonly declared: readonly CatalogResource[];
@@ -126,7 +126,7 @@ const withAction = (leftovers: readonly BoundResource[], action: 'remove' | 'kee
 
 /**
  * Reports as removed the leftovers that would be kept, but that go with a directory or an `absent`. The controller
- * refuses the plan if one that stays listed as kept would be deleted.
+ * refuses the plan if it would still delete a kept resource.
  */
 export async function withDeletedContents(
   leftovers: readonly BoundResource[],
@@ -155,7 +155,7 @@ export async function withDeletedContents(
   });
 }
 
-/** Keeps what a rollback would delete, if a neighbour uses it. */
+/** Makes a rollback keep the new resources whose paths a neighbour uses. */
 export async function withoutUsedPathsInRollback(
   restorers: readonly BoundResource[],
   around: Surroundings,

@@ -43,7 +43,7 @@ export async function withExclusiveScope(
 ): Promise<readonly BoundResource[]> {
   if (!resources.some(isExclusive)) return resources;
   const patterns = new Set(['/etc/systemd/*/rolecall-*', '/etc/needrestart/conf.d/*rolecall*', `${LAYOUT.state}/*`]);
-  // What is mounted or needed inside the directory stays, with its contents.
+  // Mount points and needed paths inside the directory stay, with their contents.
   const used: string[] = [];
   const add = (resource: CatalogResource): void => {
     if (resource.kind === 'mount') used.push(canonical(resource.key));

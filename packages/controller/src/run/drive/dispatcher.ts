@@ -108,7 +108,7 @@ export class Dispatcher {
     const { instance, stage } = partsOfAssignment(assignment);
     const own = instances.get(instance);
     if (own === undefined || own.step !== undefined || !appliesResources(stage)) return undefined;
-    // An instance that failed or was skipped keeps what it has.
+    // An instance that failed or was skipped keeps its current resources.
     const onCourse = instances
       .onHost(host)
       .filter(({ outcome }) => [null, 'ok', 'changed', 'removed'].includes(outcome));

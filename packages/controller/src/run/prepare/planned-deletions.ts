@@ -66,7 +66,7 @@ export async function removalsOf(
 export const deletedBy = (resources: readonly Resource[], by: Deletion['by']): readonly PlannedDeletion[] =>
   resources.flatMap((resource) => deletionsOf(resource, by).map((deletion) => ({ ...deletion, resource })));
 
-/** Returns what an instance's `absent` resources delete. A recipe's step may delete single files of its role. */
+/** Returns the paths that an instance's `absent` resources delete. A recipe's step may delete single files of its role. */
 export async function clearedBy({ blobs }: Deps, node: InstanceState): Promise<readonly PlannedDeletion[]> {
   const writes = node.planned?.changes.filter((it) => mayClear(it) && it.action !== 'remove' && it.action !== 'keep');
   const planned = new Set(writes?.map(idOf));

@@ -144,7 +144,7 @@ async function whyKept(
     const conflict = findConflicts(deletions, uses).find(({ deletion, use }) => {
       // An `absent` is how a site deletes what would be kept by default.
       if (deletion.by === 'apply') return keeper !== node && (use.isMarked || use.how === 'data');
-      // Deleting a link leaves what is behind it.
+      // Deleting a link leaves its target alone.
       return deletion.how === 'trees' || deletion.path === use.path;
     });
     if (conflict === undefined) continue;

@@ -73,7 +73,7 @@ async function missedTriggers({ database, blobs }: Deps, run: RunState, host: Ho
       .map(({ kind, key }) => ({
         host,
         about: use,
-        problem: `the agent is too old to trigger ${kind} ${key} when another role changes what it watches`,
+        problem: `the agent is too old to trigger ${kind} ${key} when another role changes a watched resource`,
         remedy: `Before you apply, run: ${UPGRADE}`,
       }));
   });

@@ -20,6 +20,12 @@ export const PLAN_ERRORS = {
     hint: 'undo the later run first, or return the whole site to an earlier version',
     manual: 'how-to/apply/remove-and-roll-back#undo-a-run',
   },
+  deletes_used_path: {
+    meaning:
+      "Removing a resource, an `absent` or a rollback would delete a path that another resource uses, such as a container's volume.",
+    hint: "remove that resource too, or keep the path with `remove: 'keep'`",
+    manual: 'how-to/apply/remove-and-roll-back#paths-that-are-in-use',
+  },
   host_busy: {
     meaning: 'Another run is changing the host.',
     hint: 'wait for that run to finish',
