@@ -135,7 +135,7 @@ test.each([3, 4])(
     }),
 );
 
-// After the rollback, that store has a backup that succeeded, one that failed, and a schedule.
+// After the rollback, that store has a successful backup, a failed backup and a schedule.
 test('a format 4 store keeps the warnings and notes of its runs, and its schedule', () =>
   withStore('format-4', async (database) => {
     const applies = (await listRuns(database, MAX_RUNS)).filter(({ mode }) => mode === 'apply').reverse();

@@ -31,7 +31,7 @@ export async function continueRecipe(
   if (kept === undefined) return afresh;
   const earlier = await stateOf(database, kept.run);
   const hosts = intent.recipe === 'restore' ? await hostsSince(database, earlier) : undefined;
-  const hasLostHosts = hosts !== undefined && hosts.lost.size > 0;
+  const hasLostHosts = hosts !== undefined && hosts.lost.length > 0;
   if (hasLostHosts && hosts.same.size === 0) return afresh;
   const before = recipeIn(earlier);
   if (before !== undefined && (before.to !== intent.to || !sameHosts(before.on, intent.on))) {

@@ -15,7 +15,7 @@ export async function hostsSince(database: Database, { created, instances }: Run
   const isSame = (host: HostName): boolean =>
     findHost(database, host)?.revoked === false && enrolledAt(database, host) <= started;
   const same = new Set([...hosts].filter(isSame));
-  return { same, lost: hosts.difference(same) };
+  return { same, lost: [...hosts].filter((host) => !same.has(host)) };
 }
 
 /** Returns the attempts of the restore that ended with `run`, oldest first. Other recipes have none. */
