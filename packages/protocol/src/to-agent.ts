@@ -86,7 +86,7 @@ export const ToAgent = z.discriminatedUnion('type', [
     packages: PackageRules.optional(),
     exclusive: ExclusiveRules.optional(),
     checks: EffectChecks.optional(),
-    /** As in a plan. Omitted for jobs and the steps of recipes. */
+    /** As in a plan. Omitted for jobs and drills. */
     siblings: z
       .array(
         z.strictObject({

@@ -1,5 +1,6 @@
 import type { AssignmentId, CatalogResource, Change, InstanceId, RunId, Sha256 } from '@rolecall/protocol';
 import type { Prior } from '@rolecall/resources';
+import { providers as builtIn } from '@rolecall/resources/providers';
 import type { HostFor } from '../host/contract.ts';
 import { resource } from './memory.ts';
 import { TestSite } from './site.ts';
@@ -48,7 +49,10 @@ export class SharedHost {
     };
     const paths = { directory: store, file: setting, cron: setting, absent: setting, link: setting };
     const restorable = { ...service, capture: async () => ({}), restore: async () => {} };
-    site.startAgent({ providers: { ...providers, ...paths, part, service: restorable }, hostFor });
+    site.startAgent({
+      providers: { ...providers, ...paths, part, service: restorable, command: builtIn.command },
+      hostFor,
+    });
     await site.linked();
     return new SharedHost(site);
   }

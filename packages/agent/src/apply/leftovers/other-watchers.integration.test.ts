@@ -70,6 +70,14 @@ describe('a change to one part of a shared resource', () => {
     expect(effects()).toEqual(['set conf', 'restart web']);
   });
 
+  test("runs another role's command once", async () => {
+    await begin(part('a'), resource('command', 'index', { argv: ['true'], timeoutMs: 60_000, runOn: ['part:conf'] }));
+    const expected = { lines: ['update conf', 'run index'] };
+    expect(await host.plan('other', [part('b')])).toMatchObject(expected);
+    expect(await host.apply('other', [part('b')])).toMatchObject({ ...expected, fault: undefined });
+    expect((await host.apply('other', [part('b')])).lines).toEqual([]);
+  });
+
   test('leaves the restart to a role that is about to change its services', async () => {
     await begin(part('a'));
     const watching = [part('b'), web('part:conf')];

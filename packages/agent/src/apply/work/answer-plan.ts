@@ -70,7 +70,8 @@ function toSimulate(
   const stays = (index: number): boolean => index < declared.length || all[index]?.letGo !== undefined;
   return {
     resources: plain.filter((_, index) => stays(index) && !removing.has(index)),
-    removed: plain.filter((_, index) => removing.has(index)),
+    // The contents of a deleted directory go with it.
+    removed: plain.filter((_, index) => removing.has(index) && all[index]?.provider.leavesNothing !== true),
   };
 }
 

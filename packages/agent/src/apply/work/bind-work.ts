@@ -29,7 +29,7 @@ export interface Task {
   /** The prefix of its command IDs. */
   readonly work: string;
   readonly exclusive?: ExclusiveRules | undefined;
-  /** Omitted for jobs and the steps of recipes, and by older controllers. */
+  /** Omitted for jobs and drills, and by older controllers. */
   readonly siblings?: readonly Sibling[] | undefined;
 }
 

@@ -23,6 +23,13 @@ test("an instance is planned with the new catalogs of its host's other instances
   expect(siblings({ restores: [] })?.map(({ catalog }) => catalog)).toEqual(['old b@h', 'old b@h']);
 });
 
+test.each([
+  ['upgrade', []],
+  ['drill', undefined],
+])('a step of the recipe %s has the siblings %j', (recipe, expected) => {
+  expect(siblingsOf({ instances } as never, node('a@h', { step: { request: { recipe } } }) as never)).toEqual(expected);
+});
+
 test('an older agent is not sent the siblings', () => {
   const request = { instance: 'a@h', catalog: 'new a@h', sealed: [], siblings: siblings() } as never;
   expect(planFor({ host: 'h', revision: REVISION_OF_SIBLINGS - 1 }, request)).not.toHaveProperty('siblings');

@@ -15,8 +15,8 @@ export function instancesOn(prepared: Prepared, host: HostName): readonly Prepar
  * each expect the other to keep it, and no plan would list its removal.
  */
 export function siblingsOf(prepared: Prepared, target: PreparedInstance): HostPlanRequest['siblings'] {
-  // The catalogs of recipes are not complete declarations.
-  if (target.step !== undefined) return undefined;
+  // A recipe changes only one use. A drill must not affect the host's roles at all.
+  if (target.step !== undefined) return target.step.request.recipe === 'drill' ? undefined : [];
   return siblingsAmong(instancesOn(prepared, target.host), target, prepared.restores !== undefined, () => ({}));
 }
 

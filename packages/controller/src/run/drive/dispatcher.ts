@@ -107,7 +107,8 @@ export class Dispatcher {
     const { instances, created } = this.#deps.log.state;
     const { instance, stage } = partsOfAssignment(assignment);
     const own = instances.get(instance);
-    if (own === undefined || own.step !== undefined || !appliesResources(stage)) return undefined;
+    if (own === undefined || !appliesResources(stage)) return undefined;
+    if (own.step !== undefined) return isOfDrill(created?.site ?? '') ? undefined : [];
     // An instance that failed or was skipped keeps its current resources.
     const onCourse = instances
       .onHost(host)

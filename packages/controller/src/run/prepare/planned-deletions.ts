@@ -66,14 +66,14 @@ export async function removalsOf(
 export const deletedBy = (resources: readonly Resource[], by: Deletion['by']): readonly PlannedDeletion[] =>
   resources.flatMap((resource) => deletionsOf(resource, by).map((deletion) => ({ ...deletion, resource })));
 
-/** Returns the paths that an instance's `absent` resources delete. A recipe's step may delete single files of its role. */
+/** Returns the paths that an instance's `absent` resources delete. A job may delete single files of its role. */
 export async function clearedBy({ blobs }: Deps, node: InstanceState): Promise<readonly PlannedDeletion[]> {
   const writes = node.planned?.changes.filter((it) => mayClear(it) && it.action !== 'remove' && it.action !== 'keep');
   const planned = new Set(writes?.map(idOf));
   if (node.catalog === null || (planned.size === 0 && !isOffline(node))) return [];
   const resources = (await resourcesIn(blobs, node.catalog, ['absent', 'clears']))
     .filter((resource) => isOffline(node) || planned.has(idOf(resource)))
-    .filter(({ params }) => (node.step === undefined && node.job === null) || params.recursive === true);
+    .filter(({ params }) => node.job === null || params.recursive === true);
   return deletedBy(resources, 'apply');
 }
 
