@@ -1,4 +1,5 @@
 import type { Sha256 } from '@rolecall/protocol';
+import type { FaultCode } from '@rolecall/protocol/codes/errors';
 import { jobHandlers } from '../../packages/controller/src/api/runs/job-handlers.ts';
 import { siteHandlers } from '../../packages/controller/src/api/runs/site-handlers.ts';
 import { recipeIn } from '../../packages/controller/src/run/state/intent.ts';
@@ -16,7 +17,7 @@ const caller = { operator: 'ann', access: 'operate', signal: new AbortController
 
 const locks = async () => (await heldLocks(bed.controller.database)).map((lock) => `${lock.site} ${lock.name}`);
 
-function fail(pattern: string | undefined, code = 'command_failed'): void {
+function fail(pattern: string | undefined, code: FaultCode = 'command_failed'): void {
   for (const { behaviour } of bed.agents.values()) {
     behaviour.fault = (id) =>
       pattern !== undefined && id.includes(pattern) ? { code, message: 'it broke' } : undefined;

@@ -42,7 +42,7 @@ export class SimulatedWork {
       const changes = this.#changesTo(catalog, resources);
       this.#channel.send({ ...part, changes, okCount: resources.length - changes.length, warnings: [] });
     } catch (error) {
-      const fault = { code: 'unreachable', message: (error as Error).message };
+      const fault = { code: 'unreachable', message: (error as Error).message } as const;
       this.#channel.send({ ...part, changes: [], okCount: 0, fault });
     }
   }
