@@ -1,3 +1,4 @@
+import type { KindName } from '@rolecall/protocol';
 import type { Browser, Page } from 'playwright-core';
 import { launch, signedIn } from './chromium.ts';
 import { LiveFleet } from './live-fleet.ts';
@@ -130,5 +131,22 @@ test('the CLI approves a request that was made on the web page', async () => {
   expect(done.stdout).toContain('Requested by ann, approved by admin');
   expect(done.stderr).toContain('this plan ignores maintenance windows and freezes: urgent [safety_overridden]');
   await ann.getByText('admin approved this plan.').waitFor();
+  await ann.context().close();
+});
+
+test("a site's plan and a run show a warning with its hint, and link its code", async () => {
+  await applied('news');
+  fleet.host('db-1').warnings = [
+    { kind: 'file' as KindName, key: '/etc/news.conf', sentence: 'not checked', code: 'check_skipped' },
+  ];
+  const { run } = JSON.parse((await fleet.run('plan', fleet.site(siteAt(90, 'news'), 'news.ts'), '--json')).stdout);
+  fleet.host('db-1').warnings = [];
+  const ann = await startPageOf('ann');
+  for (const path of ['/sites/news', `/runs/${run}`]) {
+    await ann.goto(`${fleet.live.url}${path}`);
+    const warning = ann.locator('p', { hasText: 'Warning: file /etc/news.conf: not checked (db-1)' });
+    expect(await warning.textContent()).toContain('check it yourself');
+    expect(await warning.getByRole('link').getAttribute('href')).toBe('/manual/reference/diagnostics#check_skipped');
+  }
   await ann.context().close();
 });

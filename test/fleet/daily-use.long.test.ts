@@ -65,7 +65,7 @@ describe("a role author's mistakes", () => {
     const output = await outputOf('plan', site.path);
     expect(output).toContain('the service shpo does not exist on h1');
     expect(output).toMatch(/warning: \S*site.ts:12:18: file\(.* is never returned/);
-    expect(output).toContain("Write ['sync', '-f', '/srv']");
+    expect(output).toContain("write ['sync', '-f', '/srv']");
     const { warnings } = JSON.parse(await cli('validate', site.path, '--json'));
     expect(warnings).toEqual([expect.stringContaining('never returned')]);
   });

@@ -173,7 +173,7 @@ test('warns about an expiring user-supplied certificate once for all hosts, in e
   );
   const day = new Date(Date.now() + 10 * 86_400_000).toISOString().slice(0, 10);
   const warning = `warning: certificate /etc/given/tls.crt: the given certificate expires on ${day} (tls-[1-2]) [certificate_expires]`;
-  expect((await applied(site.path)).stdout.split('\n').filter((outputLine) => outputLine === warning)).toHaveLength(2);
+  expect((await applied(site.path)).stdout.split('\n').filter((outputLine) => outputLine === warning)).toHaveLength(1);
   const again = await applied(site.path);
   expect(again.stdout).not.toMatch(/changed=[1-9]/);
   expect(again.stdout.split('\n').filter((outputLine) => outputLine === warning)).toHaveLength(1);

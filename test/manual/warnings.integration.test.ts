@@ -1,7 +1,14 @@
 import { join } from 'node:path';
+import type { KindName } from '@rolecall/protocol';
 import { LiveFleet } from '../browser/live-fleet.ts';
 
-const COLD = { kind: 'file', key: '/etc/motd', sentence: 'the cache is cold', code: 'shop.cold', hint: 'warm it' };
+const COLD = {
+  kind: 'file' as KindName,
+  key: '/etc/motd',
+  sentence: 'the cache is cold',
+  code: 'shop.cold',
+  hint: 'warm it',
+};
 const COLD_TEXT = 'warning: file /etc/motd: the cache is cold (web-1) [shop.cold]\n  warm it\n';
 const STOPPED = /\nerror: --fail-on-warning: .*; the plan was not applied \[unaccepted_warnings\]\n {2}fix .*\n$/;
 

@@ -10,7 +10,7 @@ import { listing } from '../list.ts';
 import { siteFileOption } from '../options/site-options.ts';
 import { type ParameterOptions, parameterOptions } from '../options/site-parameters.ts';
 import { printFindings, uploadSite } from '../site.ts';
-import { backupsText } from '../views/backups-text.ts';
+import { backupsText, backupWarnings } from '../views/backups-text.ts';
 
 interface Options extends ParameterOptions {
   readonly site?: string;
@@ -39,6 +39,7 @@ export const define: Define = (command, context) => {
     },
     document: (list) => ({ schema: 'rolecall/backups/1', ...list }),
     text: backupsText,
+    diagnostics: backupWarnings,
     exitCode: (list) => (doubtAbout(list) === undefined ? EXIT.success : EXIT.hostUnreachable),
   });
 };

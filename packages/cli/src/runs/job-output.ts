@@ -43,7 +43,7 @@ export class JobOutput {
   }
 
   #line(node: InstanceId, line: string): void {
-    const { code, message } = parseDiagnostic(line);
+    const { code, message } = line.startsWith('warning: ') ? parseDiagnostic(line) : { code: undefined, message: line };
     if (code !== undefined && this.#listed === undefined && this.#warnings.length < MAX_WARNINGS)
       this.#warnings.push([node, line]);
     else if (!this.#listed?.some((it) => it.code === code && message.includes(it.message)))

@@ -18,6 +18,11 @@ export const COMMAND_WARNINGS = {
     meaning: 'A backup of the controller lacks keys or files that its store needs. `--allow-incomplete` permits that.',
     hint: 'keep any earlier backup that has these files',
   },
+  backup_needs_attention: {
+    meaning:
+      'The backups of a use are late, failed, held or unreadable, or their state is unknown. The message says which.',
+    hint: 'for the fix, run: controller doctor',
+  },
   backup_origin_unknown: {
     meaning: 'The recovery key names no controller, so Rolecall cannot check which controller signed the backup.',
     hint: 'make sure that nobody else could write to the repository before you trust the backup',

@@ -1,6 +1,7 @@
 import type { BackupRow } from '@rolecall/protocol/api/backups';
 import { type BackupSummary, summariseBackups } from '@rolecall/protocol/backups/summary';
 import { sizeText } from '@rolecall/protocol/byte-size';
+import { readable } from '@rolecall/protocol/diagnostic';
 import { printable } from '@rolecall/protocol/printable';
 import { useApiQuery } from '../../link/use.ts';
 import { Ago } from '../../parts/ago.tsx';
@@ -37,7 +38,7 @@ const UseCard = ({ site, use, location, schedule, listed, problems, backups, isU
     )}
     {problems.map(({ message }) => (
       <p key={message} class="is-changed">
-        Warning: {printable(message)}
+        Warning: {printable(readable(message))}
       </p>
     ))}
     <Table rows={backups} columns={COLUMNS} empty={isUncertain ? 'The backups are unknown.' : 'No backups.'} />
