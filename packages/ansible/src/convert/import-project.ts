@@ -165,15 +165,9 @@ class ProjectImport {
     const own = usageFor(play, { ...parts, localReads: this.#localReads });
     const usage = this.#options.withModules ? withPlan(own, this.#tasks.plan) : own;
     const omitted = verdictsOnPlay(play, usage).find(({ is }) => is === 'omitted');
-    const empty = loaded.hosts.length === 0 ? { at, why: `omitted, because no host matches ${pattern}` } : undefined;
-    const skipped = omitted ?? empty;
-    if (skipped !== undefined) {
-      this.#differences.push({
-        role: 'site',
-        at: skipped.at,
-        what: skipped.why,
-        impact: omitted ? 'none' : 'play_has_no_hosts',
-      });
+    if (omitted !== undefined || loaded.hosts.length === 0) {
+      const { at: where, why } = omitted ?? { at, why: `omitted, because no host matches ${pattern}` };
+      this.#differences.push({ role: 'site', at: where, what: why, impact: omitted ? 'none' : 'play_has_no_hosts' });
       return;
     }
     const local = loaded.hosts.find((host) => !this.#hostVars.has(host));

@@ -1,7 +1,8 @@
 import type { BackupProblem, BackupStatus } from '../api/backups.ts';
 import { CONTROLLER_USE, SET_RECOVERY_KEY } from '../backups/settings.ts';
+import { readable } from '../diagnostic.ts';
 import { PROGRAMS_DIRECTORY } from '../host-programs.ts';
-import type { Finding } from './finding.ts';
+import type { Finding, MinorFinding } from './finding.ts';
 
 const ACCESS = 'give the controller access to the repository, or reconnect the hosts';
 
@@ -35,9 +36,12 @@ const controllerAdvice = ({ configured }: BackupStatus): Partial<ReturnType<type
 });
 
 /** Only `findings` change the exit code, so that a site without `backups` does not start to fail a check. */
-export function examineBackups(uses: readonly BackupStatus[]): Record<'findings' | 'warnings', readonly Finding[]> {
+export function examineBackups(uses: readonly BackupStatus[]): {
+  readonly findings: readonly Finding[];
+  readonly warnings: readonly MinorFinding[];
+} {
   const findings: Finding[] = [];
-  const warnings: Finding[] = [];
+  const warnings: MinorFinding[] = [];
   for (const status of uses) {
     for (const { kind, message } of status.problems) {
       // A first backup that does not arrive is reported as late.
@@ -45,11 +49,13 @@ export function examineBackups(uses: readonly BackupStatus[]): Record<'findings'
         !status.configured ||
         ['unchecked', 'warnings', 'elsewhere'].includes(kind) ||
         (kind === 'missing' && status.schedule !== null);
-      (isMinor ? warnings : findings).push({
-        what: `${status.site}/${status.use}: ${message}`,
+      const finding = {
+        what: `${status.site}/${status.use}: ${readable(message)}`,
         todo: (status.use === CONTROLLER_USE && controllerAdvice(status)[kind]) || adviceFor(status)[kind],
         page: '/backups',
-      });
+      };
+      if (isMinor) warnings.push({ ...finding, code: 'backup_needs_attention', subject: 'backups' });
+      else findings.push(finding);
     }
   }
   return { findings, warnings };

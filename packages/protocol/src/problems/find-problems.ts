@@ -3,7 +3,7 @@ import { START_GUARD_REPORTS } from '../start-guard.ts';
 import { examineBackups } from './backups.ts';
 import { findDataProblems, findStoreDamage } from './data.ts';
 import { examineFactGaps } from './facts.ts';
-import type { Finding } from './finding.ts';
+import type { Finding, MinorFinding } from './finding.ts';
 import { examine, examineOutlook } from './fleet.ts';
 import { examineMachines } from './machines.ts';
 
@@ -18,7 +18,7 @@ export interface Problems {
   /** The most urgent first. */
   readonly findings: readonly Finding[];
   /** Problems that do not make `controller doctor` fail. */
-  readonly warnings: readonly Finding[];
+  readonly warnings: readonly MinorFinding[];
   /** Sentences about what could not be checked. */
   readonly notes: readonly string[];
 }

@@ -1,9 +1,17 @@
+import type { WarningCode } from '../codes/warnings.ts';
+
 /** A problem and its suggested fix. */
 export interface Finding {
   readonly what: string;
   readonly todo: string;
   /** The path of the web console's page about it. */
   readonly page?: string;
+}
+
+/** A problem that does not make `controller doctor` fail. */
+export interface MinorFinding extends Finding {
+  readonly code: WarningCode;
+  readonly subject: string;
 }
 
 const MAX_NAMES = 5;

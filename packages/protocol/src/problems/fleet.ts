@@ -2,6 +2,7 @@ import type { Expiry, HostRow, LiveAnswer, Output, SiteDrift } from '../index.ts
 import { quoteIfNeeded } from '../shell-quote.ts';
 import { since } from '../since.ts';
 import { parseGuardReports } from '../start-guard.ts';
+import type { MinorFinding } from './finding.ts';
 import { type Finding, list } from './finding.ts';
 
 const DAY_MS = 86_400_000;
@@ -138,14 +139,26 @@ function offlineHosts(hosts: readonly HostRow[], now: number): readonly Finding[
 }
 
 /** Returns what may become a problem: hosts that have only just gone offline, and credentials that expire soon. */
-export function examineOutlook(hosts: readonly HostRow[], ending: readonly Expiry[], now: number): readonly Finding[] {
-  const expiring = ending.flatMap((expiry) => {
+export function examineOutlook(
+  hosts: readonly HostRow[],
+  ending: readonly Expiry[],
+  now: number,
+): readonly MinorFinding[] {
+  const expiring = ending.flatMap((expiry): MinorFinding | [] => {
     // Service certificates are findings.
     if (expiry.is === 'service') return [];
     const when = expiry.at > now ? `expires in ${since(now, expiry.at)}` : 'has expired';
     return expiry.is === 'token'
-      ? { what: `the token of ${expiry.name} ${when}`, todo: 'create a new token before then', page: '/admin' }
+      ? {
+          code: 'token_expires',
+          subject: 'tokens',
+          what: `the token of ${expiry.name} ${when}`,
+          todo: 'create a new token before then',
+          page: '/admin',
+        }
       : {
+          code: 'certificate_at_risk',
+          subject: 'hosts',
           what: `the certificate of ${expiry.host} ${when}, and has not been renewed`,
           todo: 'on the host: journalctl -u rolecall-agent',
           page: `/hosts/${expiry.host}`,
@@ -155,7 +168,7 @@ export function examineOutlook(hosts: readonly HostRow[], ending: readonly Expir
     ...offlineHosts(
       hosts.filter((host) => !isLongOffline(host, now)),
       now,
-    ),
+    ).map((finding): MinorFinding => ({ ...finding, code: 'host_offline', subject: 'hosts' })),
     ...expiring,
   ];
 }

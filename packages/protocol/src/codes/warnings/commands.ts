@@ -63,6 +63,11 @@ export const COMMAND_WARNINGS = {
     meaning: 'An inventory host was matched with an enrolled host of another name, by its address or a similar name.',
     hint: 'set rolecall_host to confirm',
   },
+  host_offline: {
+    meaning:
+      'A host has been disconnected for a short time, as during a reboot. Later, `doctor` reports it as a problem.',
+    hint: 'if it does not reconnect, see the journal of rolecall-agent on the host',
+  },
   jinja_differs: {
     meaning: "Rolecall evaluates Jinja itself. For a few kinds of values, the result can differ from Ansible's.",
     hint: 'compare the result with that of Ansible',
@@ -137,6 +142,10 @@ export const COMMAND_WARNINGS = {
   task_failed: {
     meaning: 'A task of a playbook failed. The play went on, because of `ignore_errors` or a block that handles it.',
     hint: 'if this failure is expected, describe it with `failed_when`',
+  },
+  token_expires: {
+    meaning: "An operator's token expires soon. Whatever uses it will then be refused.",
+    hint: 'create a new token before then',
   },
   token_ignored: {
     meaning: "A token file was given, but the command uses this machine's socket, which has the rights of an admin.",
