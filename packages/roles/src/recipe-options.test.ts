@@ -1,5 +1,6 @@
 import type { Given, RecipeDocument } from '@rolecall/protocol';
 import { BACKUPS_PARAM } from '@rolecall/protocol/backups/settings';
+import { diagnostic } from '@rolecall/protocol/diagnostic';
 import { evaluate } from './evaluator/testing.ts';
 import { act, ask, defineRole, defineSite, type RecipeOptions, type Recipes, refuse, step, z } from './index.ts';
 
@@ -21,7 +22,11 @@ function plan(definition: object, request: object, params = {}): RecipeDocument 
 const notesOf = (write: Write, given: Given, recipe = 'backup', former = 'none'): readonly string[] =>
   plan({ recipes: { [recipe]: write } }, { recipe, given, former }).notes;
 
-const UNREAD = 'warning: the backup of db did not read --with mode, so it may have no effect. Check its spelling';
+const UNREAD = diagnostic(
+  'option_not_read',
+  'the backup of db did not read --with mode, so it may have no effect',
+  'check its spelling',
+);
 const ignoreAll: Write = () => echo();
 const listParts: Write = ({ given }) => echo(...Object.entries(given).filter(([name]) => name.startsWith('part-')));
 const modeOf = (options: Given) => options.mode;

@@ -1,4 +1,5 @@
 import type { Given, RecipeName } from '@rolecall/protocol';
+import { diagnostic } from '@rolecall/protocol/diagnostic';
 import { RoleError, refuse } from './error.ts';
 import type { OptionValues, Recipe, RecipeOptions, Restoring } from './recipe.ts';
 
@@ -84,9 +85,14 @@ function recordReads<C extends Context>(subject: Subject, context: C, call: (con
 function reportUnread(subject: Subject, name: string): string {
   const title = `the ${subject.recipe} of ${subject.use}`;
   if (name !== flagOf(subject))
-    return `warning: ${title} did not read --with ${name}, so it may have no effect. Check its spelling`;
+    return diagnostic(
+      'option_not_read',
+      `${title} did not read --with ${name}, so it may have no effect`,
+      'check its spelling',
+    );
   // A drill cannot be started without --from.
-  if (subject.recipe === 'drill') return `warning: ${title} ignores --from, and does not test that backup`;
+  if (subject.recipe === 'drill')
+    return diagnostic('option_not_read', `${title} ignores --from, and does not test that backup`);
   throw unusedOption(subject, name);
 }
 

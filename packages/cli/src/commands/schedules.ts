@@ -12,6 +12,7 @@ import { siteNameOption } from '../options/site-options.ts';
 import { collectValues } from '../runs/run-recipe.ts';
 import { printable } from '../views/printable.ts';
 import { table } from '../views/table.ts';
+import { fromController, warn } from '../warn.ts';
 
 interface Options extends Pick<Schedule, 'name' | 'cron' | 'timeZone' | 'missed' | 'overlap'> {
   readonly siteName?: string;
@@ -120,7 +121,7 @@ const scheduling = (command: Command, context: Context, taskOf: TaskOf): Command
         overlap,
         task: taskOf(command.args[0] ?? '', options),
       });
-      for (const warning of schedule.warnings ?? []) context.stderr.write(`${printable(warning)}\n`);
+      warn(context, name, (schedule.warnings ?? []).map(fromController));
       context.stdout.write(`${name} runs next at ${nextText(schedule)} (${zoneText(timeZone)})\n`);
     });
 

@@ -2,8 +2,12 @@ import type { Input, RunId, Schedule, ScheduledTask } from '@rolecall/protocol';
 import { withBackup } from '@rolecall/protocol/backups/choose-backup';
 import { canonical } from '@rolecall/protocol/canonical';
 import { ControllerError } from '@rolecall/protocol/controller-error';
+import { formatDiagnostic } from '@rolecall/protocol/diagnostic';
+import { needsAttention } from '@rolecall/protocol/diagnostic-list';
 import { driftVerdict } from '@rolecall/protocol/drift-summary';
 import { NO_BUNDLE } from '@rolecall/protocol/id-parts';
+import { diagnosticsOf } from '@rolecall/protocol/run-diagnostics';
+import { emptyRun, follow } from '@rolecall/protocol/run-view';
 import { appliedRecipe } from '../../api/runs/applied-recipe.ts';
 import type { Caller } from '../../contract/handler.ts';
 import { roleWithRecipe } from '../../plan/recipe/refusals.ts';
@@ -61,8 +65,8 @@ async function checkParameters(
       return recipeRequest(deps, { ...task, given: { ...task.given, from: FUTURE_BACKUP } }, caller.operator);
     });
     const { run } = await runToEnd(deps, request, caller);
-    const notes = (await eventsOf(deps.database, run)).flatMap(({ body }) => (body.event === 'noted' ? body.note : []));
-    return notes.filter((note) => note.startsWith('warning: '));
+    const view = (await eventsOf(deps.database, run)).reduce(follow, emptyRun());
+    return diagnosticsOf(view).filter(needsAttention).map(formatDiagnostic);
   } catch (error) {
     // Other obstacles, such as an offline host, may be gone when the task is due.
     if (!(error instanceof ControllerError) || fatalCodes.includes(error.code)) throw error;

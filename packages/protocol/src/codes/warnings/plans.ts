@@ -86,6 +86,11 @@ export const PLAN_WARNINGS = {
       "`validate` could not evaluate some of a site's resources, for example because their hosts are not enrolled.",
     hint: 'enroll the hosts, or plan the site',
   },
+  option_not_read: {
+    meaning:
+      'A recipe did not read one of the options on the command line. Its role declares no `recipeOptions`, so Rolecall cannot tell whether the option exists.',
+    hint: "ask the role's author which options it takes",
+  },
   other_repository: {
     meaning:
       "The site was last applied from another git repository. Two projects with the same site name would remove each other's roles.",

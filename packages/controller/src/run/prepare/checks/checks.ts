@@ -11,6 +11,7 @@ import { lowerRetention } from './lower-retention.ts';
 import { mayDisconnect } from './may-disconnect.ts';
 import { membersDown } from './members-down.ts';
 import { missingServices } from './missing-services.ts';
+import { newRunbooks } from './new-runbooks.ts';
 import { omittedParameters } from './omitted-parameters.ts';
 import { otherRepository } from './other-repository.ts';
 import { removals } from './removals.ts';
@@ -43,6 +44,7 @@ const CHECKS: readonly Check[] = [
   uncertainTransactions,
   missingServices,
   unverifiedSettings,
+  newRunbooks,
   rollouts,
   membersDown,
 ];

@@ -1,5 +1,4 @@
 import { restartedTogether } from '../../schedule/together.ts';
-import { runbookNotes } from '../../versions/runbook-notes.ts';
 import { rolloutEvents } from '../plan-rollouts.ts';
 import type { Check } from './check.ts';
 
@@ -7,7 +6,6 @@ import type { Check } from './check.ts';
 export const rollouts: Check = {
   report: async ({ planning: { services }, prepared, run, uses }) => [
     ...restartedTogether(run, uses),
-    ...(await runbookNotes(services.database, run, prepared.site)),
     ...(await rolloutEvents(services, run, prepared, uses)),
   ],
 };
