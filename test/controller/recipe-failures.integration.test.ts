@@ -26,7 +26,7 @@ function fail(pattern: string | undefined, code: FaultCode = 'command_failed'): 
 
 beforeEach(async () => void (await run({ bundle: await site() })), TIMEOUT_MS);
 
-test.each(['command_failed', 'interrupted'])(
+test.each(['command_failed', 'interrupted'] as const)(
   'a backup that ends with %s releases its lock, and the next one works',
   async (code) => {
     fail('backup-keep', code);
