@@ -2,5 +2,5 @@ import { COMMAND_WARNINGS } from '@rolecall/protocol/codes/warnings/commands';
 import { COMMON_WARNINGS } from '@rolecall/protocol/codes/warnings/common';
 import { describerOf } from '@rolecall/protocol/diagnostic-list';
 
-/** Describes a warning from outside a run. Every command loads this, so it leaves out the tables for runs. */
+/** Describes a warning from outside a run. Every command loads this, so it omits the tables for runs. */
 export const describeCommandWarning = describerOf({ ...COMMON_WARNINGS, ...COMMAND_WARNINGS });

@@ -38,7 +38,7 @@ export class DiagnosticLog {
     this.takeUnshown();
   }
 
-  /** Keeps the compiler's warnings for `release`, because only the evaluated site says which it accepts. */
+  /** Keeps the compiler's warnings for `release`, because the accepted codes are known only once the site is evaluated. */
   hold(site: string, warnings: readonly SourceWarning[]): void {
     this.#ofSource = { site, warnings };
   }
@@ -65,7 +65,7 @@ export class DiagnosticLog {
     });
   }
 
-  /** Returns the error of `--fail-on-warning`, if there is one. `outcome` says what the command has done. */
+  /** Returns the error of `--fail-on-warning`, if there is one. `outcome` describes how far the command got. */
   failure(outcome: string): ControllerError | undefined {
     if (!this.fails) return undefined;
     const open = this.#all.filter(needsAttention);

@@ -4,7 +4,7 @@ import { z } from 'zod';
 export const Diagnostic = z.strictObject({
   code: z.string(),
   severity: z.enum(['error', 'warning', 'note']),
-  /** What it is about: the site, a use, an instance, a host, a place in the source, or a resource as `KIND KEY`. */
+  /** The site, a use, an instance, a host, a place in the source, or a resource as `KIND KEY`. */
   subject: z.string(),
   /** The hosts that reported it, if it came from hosts. */
   hosts: z.array(z.string()).readonly(),

@@ -61,7 +61,7 @@ test('a site cannot accept an error, and a deferred instance is not one', () => 
   ]);
 });
 
-test('tells remarks from warnings in each form', () => {
+test('distinguishes remarks from warnings in each form', () => {
   const notes = [
     { note: 'it takes a while' },
     { note: 'warning: from an earlier release' },

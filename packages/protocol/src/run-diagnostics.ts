@@ -58,7 +58,7 @@ export function describeFinding(
   return { ...describeError(parts, about.subject), ...about };
 }
 
-/** Whether a note only tells what happens, unlike a diagnostic. Earlier releases marked warnings with a prefix. */
+/** Whether a note is purely informational, unlike a diagnostic. Earlier releases marked warnings with a prefix. */
 export const isRemark = ({ code, note }: { readonly code?: string | undefined; readonly note: string }): boolean =>
   (code ?? parseDiagnostic(note).code) === undefined && !note.startsWith(WARNING_PREFIX);
 
@@ -71,7 +71,7 @@ function errorsOf(run: RunView): readonly Diagnostic[] {
   const { created, instances, finished } = run;
   const ofInstances = [...instances.values()].flatMap(({ instance, host, planned, done, ...ended }) => {
     const fault = ended.fault ?? failedResultOf(run, done)?.fault ?? planned?.fault;
-    // A skipped or deferred instance has a fault too, which only says why.
+    // A skipped or deferred instance has a fault too, which is only its reason.
     if (fault == null || !hasFailed(ended.outcome ?? planned?.outcome)) return [];
     const parts = partsOfInstance(instance);
     return [{ ...describeError(fault, parts.use), hosts: [host ?? parts.host] }];

@@ -35,7 +35,7 @@ export class JobOutput {
     if (body.event === 'ended') this.#end(body.instance);
   }
 
-  /** Stops following all jobs. Prints the warnings that the run's result lacks, such as those of a failed job. */
+  /** Stops following all jobs. Prints the warnings that the run's result lacks, as when a job has failed. */
   close(listed: readonly Diagnostic[]): void {
     this.#listed = listed;
     for (const [node, line] of this.#warnings.splice(0)) this.#line(node, line);

@@ -8,7 +8,7 @@ import { diagnosticLines } from './diagnostic-text.ts';
 import { printable } from './printable.ts';
 import { PLAIN } from './style.ts';
 
-/** The controller has already left out the warnings that the site accepts. */
+/** The controller has already omitted the warnings that the site accepts. */
 export const driftDiagnostics = ({ warnings = [] }: Pick<SiteDrift, 'warnings'>): readonly Diagnostic[] =>
   warnings.map((warning) => describeRunWarning(warning));
 

@@ -19,13 +19,12 @@ export const COMMAND_WARNINGS = {
     hint: 'keep any earlier backup that has these files',
   },
   backup_needs_attention: {
-    meaning:
-      'The backups of a use are late, failed, held or unreadable, or their state is unknown. The message says which.',
+    meaning: 'The backups of a use are late, failed, held or unreadable, or their state is unknown.',
     hint: 'for the fix, run: controller doctor',
   },
   backup_origin_unknown: {
     meaning: 'The recovery key names no controller, so Rolecall cannot check which controller signed the backup.',
-    hint: 'make sure that nobody else could write to the repository before you trust the backup',
+    hint: 'before you trust the backup, check who can write to the repository',
   },
   certificate_at_risk: {
     meaning: 'A host reports that a certificate could not be renewed, or that its service does not present it yet.',
@@ -120,7 +119,7 @@ export const COMMAND_WARNINGS = {
     hint: 'set ansible_user, or pass -u',
   },
   safety_overridden: {
-    meaning: 'The plan that you are asked to approve overrides a maintenance window, a freeze or a safety check.',
+    meaning: 'A plan that waits for approval overrides a maintenance window, a freeze or a safety check.',
     hint: 'approve it only if you agree with that',
   },
   saved_login_used: {
@@ -140,7 +139,7 @@ export const COMMAND_WARNINGS = {
     hint: 'if they are different projects, rename one of the directories',
   },
   task_failed: {
-    meaning: 'A task of a playbook failed. The play went on, because of `ignore_errors` or a block that handles it.',
+    meaning: 'A task of a playbook failed. The play continued, because of `ignore_errors` or a block that handles it.',
     hint: 'if this failure is expected, describe it with `failed_when`',
   },
   token_expires: {
@@ -153,7 +152,7 @@ export const COMMAND_WARNINGS = {
   },
   unfinished_work: {
     meaning: 'An agent resumes the work of an interrupted apply as soon as it starts, even if it starts for a plan.',
-    hint: 'plan again afterwards to see what is left',
+    hint: 'plan again afterwards to see the remaining changes',
   },
   unused_resource: {
     meaning: 'A function such as `file` only describes a resource. Nothing happens unless the role returns it.',
