@@ -110,7 +110,7 @@ async function runEsbuild(
       banner: { js: "'use strict';\nconst bundleUrl = require('node:url').pathToFileURL(__filename).href;" },
     });
   } catch (cause) {
-    throw new AgentError('agent_build', `Failed to bundle the agent: ${firstError(cause)}`, { cause });
+    throw new AgentError('agent-build', `Failed to bundle the agent: ${firstError(cause)}`, { cause });
   }
 }
 
@@ -133,7 +133,7 @@ function rejectForbiddenPackages(metafile: Metafile): void {
       input.imports.some((imported) => imported.path.includes(`node_modules/${forbidden}/`)),
   );
   throw new AgentError(
-    'agent_build',
+    'agent-build',
     `The agent bundle must not include ${forbidden}, but ${importer?.[0] ?? 'something'} imports it`,
     {
       hint: 'Use type-only imports from modules that define schemas.',

@@ -68,12 +68,12 @@ async function runDpkg(args: readonly string[]): Promise<void> {
     });
   } catch (cause) {
     if ((cause as NodeJS.ErrnoException).code === 'ENOENT')
-      throw new AgentError('agent_build', 'Packaging the agent requires dpkg-deb, which is not installed', {
+      throw new AgentError('agent-build', 'Packaging the agent requires dpkg-deb, which is not installed', {
         hint: 'Install the dpkg package, which is included in Debian and Ubuntu.',
         cause,
       });
     // The first line has the cause, such as a full disk. The rest only reports that tar or xz exited.
     const [reason] = (cause as { stderr?: string }).stderr?.trim().split('\n') ?? [];
-    throw new AgentError('agent_build', `dpkg-deb failed to build the package: ${reason || cause}`, { cause });
+    throw new AgentError('agent-build', `dpkg-deb failed to build the package: ${reason || cause}`, { cause });
   }
 }

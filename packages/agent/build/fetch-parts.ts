@@ -32,7 +32,7 @@ export function fetchParts(architecture: Architecture): void {
   const installed = readLockFile(join(FETCHED, 'node_modules/.package-lock.json'));
   for (const [name, entry] of Object.entries(pinned)) {
     if (entry !== undefined && installed[`node_modules/${name}`]?.integrity === entry.integrity) continue;
-    throw new AgentError('agent_build', `${name} from npm does not match package-lock.json`, {
+    throw new AgentError('agent-build', `${name} from npm does not match package-lock.json`, {
       hint: `inspect ${FETCHED}, then remove it`,
     });
   }

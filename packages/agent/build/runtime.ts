@@ -103,7 +103,7 @@ function packageDirectory(name: string, architecture: Architecture): string {
   const found = findPackage(name);
   if (found !== undefined) return found;
   throw new AgentError(
-    'agent_build',
+    'agent-build',
     `The agent's runtime for ${architecture} needs the npm package ${name}, which is not installed`,
     {
       hint: `in a clone of the repository, run: npm run agent -- ${architecture}`,

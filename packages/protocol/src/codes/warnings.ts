@@ -1,7 +1,7 @@
 import { BACKUP_WARNINGS } from './warnings/backups.ts';
 import { COMMAND_WARNINGS } from './warnings/commands.ts';
-import { COMMON_WARNINGS } from './warnings/common.ts';
 import { DATABASE_WARNINGS } from './warnings/databases.ts';
+import { GENERAL_WARNINGS } from './warnings/general.ts';
 import { KUBERNETES_WARNINGS } from './warnings/kubernetes.ts';
 import { PLAN_WARNINGS } from './warnings/plans.ts';
 import { PREFLIGHT_WARNINGS } from './warnings/preflight.ts';
@@ -11,7 +11,7 @@ import { STORE_WARNINGS } from './warnings/stores.ts';
 
 /** Every warning and note by code. A released code keeps its meaning, because sites accept warnings by code. */
 export const WARNINGS = {
-  ...COMMON_WARNINGS,
+  ...GENERAL_WARNINGS,
   ...PLAN_WARNINGS,
   ...PREFLIGHT_WARNINGS,
   ...RESOURCE_WARNINGS,

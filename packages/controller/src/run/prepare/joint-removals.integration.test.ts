@@ -1,13 +1,12 @@
 import { posix } from 'node:path';
-import { MAX_SIBLINGS, REVISION_OF_PATHS, REVISION_OF_SIBLINGS } from '@rolecall/protocol';
+import { MAX_SIBLINGS, REVISION_OF_PATHS, REVISION_OF_SIBLINGS, type RunEventOf } from '@rolecall/protocol';
 import { PATH_USERS } from '@rolecall/resources/path-users';
 import { noteApplied } from '../../store/applied/applied.ts';
 import { commit } from '../../store/core/commit.ts';
 import type { Database } from '../../store/core/database.ts';
 import { openSqlite } from '../../store/sqlite/engine.ts';
-import { jointRemovalNotes } from './joint-removals.ts';
-import { refusedRemovals } from './refused-removals.ts';
-import { uncheckedRemovalNotes } from './unchecked-removals.ts';
+import { olderAgents } from './checks/older-agents.ts';
+import { removals } from './checks/removals.ts';
 
 const OLDER = REVISION_OF_SIBLINGS - 1;
 const source = { file: 'site.ts', line: 1, column: 1 };
@@ -70,11 +69,9 @@ async function check(revision: number, ...roles: readonly Role[]) {
     created: { site: 's', intent: { is: roles.some(({ action }) => action === 'restore') ? 'undo' : 'destroy' } },
     instances: { values: () => nodes, onHost: () => nodes },
   };
-  const [refusal] = await refusedRemovals(deps as never, run as never);
-  const notes = [
-    ...(await jointRemovalNotes(deps as never, run as never)),
-    ...(await uncheckedRemovalNotes(deps as never, run as never)),
-  ];
+  const plan = { planning: { services: deps }, run, created: run.created, nodes } as never;
+  const [refusal] = (await removals.refuse?.(plan)) ?? [];
+  const notes = (await olderAgents.report?.(plan)) as readonly RunEventOf<'noted'>[];
   return { refusal: refusal?.fault.message.replaceAll(host, 'h'), notes: notes.map(({ note }) => note) };
 }
 
@@ -249,7 +246,7 @@ describe('with an older agent', () => {
   test('warns that a rollback undoes what another role declares', async () => {
     const roles = [{ applied: [data(), curl], action: 'restore' }, { applied: [curl] }];
     expect(await check(OLDER, ...roles)).toEqual({
-      notes: [expect.stringContaining('package curl is rolled back, although another role')],
+      notes: [expect.stringContaining('too old to keep package curl in a rollback, although another role')],
     });
     expect(await check(REVISION_OF_SIBLINGS, ...roles)).toEqual(ALLOWED);
   });

@@ -6,16 +6,13 @@ import {
   type InstanceId,
   MAX_SIBLINGS,
   REVISION_OF_SIBLINGS,
-  type RunEventOf,
 } from '@rolecall/protocol';
 import { isProgramDirectory } from '@rolecall/protocol/host-programs';
 import { resourceId } from '@rolecall/protocol/id-parts';
 import { type KnownKind, kinds } from '@rolecall/resources';
 import { flatMapAsync } from '../../async-arrays.ts';
-import { CATALOG_CONCURRENCY, resourcesIn } from '../../content/blobs/resources-in.ts';
+import { resourcesIn } from '../../content/blobs/resources-in.ts';
 import type { Services } from '../../contract/services.ts';
-import { mapWithConcurrency } from '../../plan/index.ts';
-import { shortList } from '../../plan/preflight/not-measured.ts';
 import type { RunState } from '../state/state.ts';
 import { hostInstances } from './host-instances.ts';
 
@@ -27,7 +24,7 @@ export const UPGRADE = 'controller hosts upgrade';
 
 export const idOf = ({ kind, key }: Pick<CatalogResource, 'kind' | 'key'>): string => resourceId(kind, key);
 const deletesData = ({ remove }: CatalogResource): boolean => remove === 'always' || remove === 'made';
-const isRemovedByDefault = ({ kind, remove }: CatalogResource): boolean =>
+export const isRemovedByDefault = ({ kind, remove }: CatalogResource): boolean =>
   remove !== 'keep' && kinds[kind as string as KnownKind]?.holdsData !== true;
 export const isRemoved = (dropped: CatalogResource): boolean => deletesData(dropped) || isRemovedByDefault(dropped);
 
@@ -42,7 +39,7 @@ function isCrowded(run: RunState, host: HostName): boolean {
 }
 
 /** Returns the previous declarations of each resource that several instances drop, and that none declares afterwards. */
-async function jointDrops({ database, blobs }: Deps, run: RunState, host: HostName): Promise<readonly Declaration[][]> {
+export async function jointDrops({ database, blobs }: Deps, run: RunState, host: HostName): Promise<readonly Declaration[][]> {
   const edited = run.instances.onHost(host).filter(({ job, applied, becomes }) => job === null && applied !== becomes);
   if (edited.length < 2 || run.created?.intent.is === 'undo') return [];
   const { before, after } = await hostInstances(database, run, host);
@@ -97,21 +94,4 @@ export async function whyNotRemoveJointly(deps: Deps, run: RunState, host: HostN
       };
   }
   return undefined;
-}
-
-/** Warns about the other joint removals that an older agent omits from its plan. */
-export async function jointRemovalNotes(deps: Deps, run: RunState): Promise<readonly RunEventOf<'noted'>[]> {
-  const hosts = [...new Set(run.instances.values().map(({ host }) => host))].filter((host) =>
-    hasOlderAgent(deps, host),
-  );
-  const unlistedOn = async (host: HostName) =>
-    (await jointDrops(deps, run, host)).flatMap((all) => all.find(isRemovedByDefault) ?? []).slice(0, 1);
-  const found = await mapWithConcurrency(hosts, unlistedOn, CATALOG_CONCURRENCY);
-  const [example] = found.flat();
-  if (example === undefined) return [];
-  const names = shortList(hosts.filter((_, index) => found[index]?.length));
-  const note =
-    `warning: the agents on ${names} are too old to list the removal of resources that several roles drop together, ` +
-    `such as ${example.kind} ${example.key.slice(0, 200)}. Removing such a package takes a second apply. Run: ${UPGRADE}`;
-  return [{ event: 'noted', about: example.by, note }];
 }

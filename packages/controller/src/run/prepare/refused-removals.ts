@@ -24,7 +24,7 @@ import {
 export async function refusedRemovals(
   deps: Deps,
   run: RunState,
-  nodes = run.instances.values(),
+  nodes: readonly InstanceState[],
 ): Promise<readonly { readonly instance: InstanceId; readonly fault: Fault }[]> {
   const edited = nodes.filter((node) => node.applied !== node.becomes || mayDelete(node));
   const refusals = await mapWithConcurrency(

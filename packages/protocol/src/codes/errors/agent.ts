@@ -2,7 +2,7 @@ import type { CodeTable } from '../entry.ts';
 
 /** Errors of the agent itself, and of the commands that it runs. */
 export const AGENT_ERRORS = {
-  agent_build: {
+  'agent-build': {
     meaning: "The agent's program or package could not be built.",
     hint: 'fix the cause, or install Rolecall again',
   },

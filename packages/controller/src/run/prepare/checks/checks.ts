@@ -12,6 +12,7 @@ import { mayDisconnect } from './may-disconnect.ts';
 import { membersDown } from './members-down.ts';
 import { missingServices } from './missing-services.ts';
 import { newRunbooks } from './new-runbooks.ts';
+import { olderAgents } from './older-agents.ts';
 import { omittedParameters } from './omitted-parameters.ts';
 import { otherRepository } from './other-repository.ts';
 import { removals } from './removals.ts';
@@ -32,6 +33,7 @@ const CHECKS: readonly Check[] = [
   splitsCluster,
   removesMember,
   removals,
+  olderAgents,
   otherRepository,
   omittedParameters,
   hostsEnrolledAgain,

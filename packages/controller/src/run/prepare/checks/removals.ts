@@ -1,13 +1,5 @@
-import { jointRemovalNotes } from '../joint-removals.ts';
 import { refusedRemovals } from '../refused-removals.ts';
-import { uncheckedRemovalNotes } from '../unchecked-removals.ts';
 import type { Check } from './check.ts';
 
 /** Keeps a removal from deleting something that is still wanted. */
-export const removals: Check = {
-  refuse: ({ planning, run, nodes }) => refusedRemovals(planning.services, run, [...nodes]),
-  report: async ({ planning: { services }, run }) => [
-    ...(await jointRemovalNotes(services, run)),
-    ...(await uncheckedRemovalNotes(services, run)),
-  ],
-};
+export const removals: Check = { refuse: ({ planning, run, nodes }) => refusedRemovals(planning.services, run, nodes) };

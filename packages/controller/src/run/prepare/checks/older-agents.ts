@@ -1,16 +1,26 @@
 // Warnings about what older agents miss. Those from 0.2.0 check no mounts, links or other roles. Those from 0.3.0 do
 // not trigger other roles' watchers, or know about a site that an earlier release applied without changes.
-import { type Change, type HostName, REVISION_OF_PATHS, type RunEventOf } from '@rolecall/protocol';
+
+import { type Change, type HostName, REVISION_OF_PATHS } from '@rolecall/protocol';
+import { diagnostic } from '@rolecall/protocol/diagnostic';
 import { isHostProgram, isProgramDirectory } from '@rolecall/protocol/host-programs';
+import { partsOfInstance } from '@rolecall/protocol/id-parts';
 import { pathsOf } from '@rolecall/resources/kind-paths';
-import { flatMapAsync } from '../../async-arrays.ts';
-import { CATALOG_CONCURRENCY, resourcesIn } from '../../content/blobs/resources-in.ts';
-import { mapWithConcurrency } from '../../plan/index.ts';
-import { appliedRowsOn } from '../../store/applied/applied.ts';
-import type { RunState } from '../state/state.ts';
-import { type HostNote, mergeNotes } from './host-notes.ts';
-import { type Deps, hasOlderAgent, idOf, UPGRADE } from './joint-removals.ts';
-import { guessedFrom } from './planned-deletions.ts';
+import { flatMapAsync } from '../../../async-arrays.ts';
+import { CATALOG_CONCURRENCY, resourcesIn } from '../../../content/blobs/resources-in.ts';
+import { mapWithConcurrency } from '../../../plan/index.ts';
+import { limitNotes, warned } from '../../../plan/notes.ts';
+import { appliedRowsOn } from '../../../store/applied/applied.ts';
+import type { RunState } from '../../state/state.ts';
+import { type Deps, hasOlderAgent, idOf, isRemovedByDefault, jointDrops } from '../joint-removals.ts';
+import { guessedFrom } from '../planned-deletions.ts';
+import type { Check } from './check.ts';
+
+interface Gap {
+  readonly host: HostName;
+  readonly about: string;
+  readonly problem: string;
+}
 
 const changesOn = (run: RunState, host: HostName) =>
   run.instances
@@ -23,7 +33,7 @@ function deletesTree(change: Change): boolean {
   return change.kind === 'absent' && change.differences.some((it) => it.how === 'value' && it.from === 'directory');
 }
 
-function uncheckedDeletions(deps: Deps, run: RunState, host: HostName): readonly HostNote[] {
+function uncheckedDeletions(deps: Deps, run: RunState, host: HostName): readonly Gap[] {
   if (!hasOlderAgent(deps, host)) return [];
   return changesOn(run, host)
     .filter(deletesTree)
@@ -31,7 +41,6 @@ function uncheckedDeletions(deps: Deps, run: RunState, host: HostName): readonly
       host,
       about: use,
       problem: `the agent is too old to check whether deleting ${key} empties a mount or a linked directory`,
-      remedy: `Run: ${UPGRADE}`,
     }));
 }
 
@@ -39,7 +48,7 @@ function uncheckedDeletions(deps: Deps, run: RunState, host: HostName): readonly
 const onlyRestarts = ({ kind, differences }: Change): boolean =>
   kind === 'service' && differences.every(({ property }) => property === 'owed');
 
-async function sharedRollbacks(deps: Deps, run: RunState, host: HostName): Promise<readonly HostNote[]> {
+async function sharedRollbacks(deps: Deps, run: RunState, host: HostName): Promise<readonly Gap[]> {
   const restored = changesOn(run, host).filter((change) => change.action === 'restore' && !onlyRestarts(change));
   if (restored.length === 0) return [];
   const inRun = new Set(run.instances.onHost(host).map(({ instance }) => instance));
@@ -54,13 +63,12 @@ async function sharedRollbacks(deps: Deps, run: RunState, host: HostName): Promi
       .map(({ use, kind, key }) => ({
         host,
         about: use,
-        problem: `${kind} ${key} is rolled back, although another role in site "${site}" declares it`,
-        remedy: 'Check that role afterwards, and apply it again if necessary',
+        problem: `the agent is too old to keep ${kind} ${key} in a rollback, although another role in site "${site}" declares it`,
       }));
   });
 }
 
-async function missedTriggers({ database, blobs }: Deps, run: RunState, host: HostName): Promise<readonly HostNote[]> {
+async function missedTriggers({ database, blobs }: Deps, run: RunState, host: HostName): Promise<readonly Gap[]> {
   const applied = await appliedRowsOn(database, host);
   return flatMapAsync(run.instances.onHost(host), async ({ instance, use, job, formerly, planned }) => {
     const changed = new Set<unknown>(planned?.changes.filter(({ action }) => action !== 'keep').map(idOf));
@@ -74,18 +82,43 @@ async function missedTriggers({ database, blobs }: Deps, run: RunState, host: Ho
         host,
         about: use,
         problem: `the agent is too old to trigger ${kind} ${key} when another role changes a watched resource`,
-        remedy: `Before you apply, run: ${UPGRADE}`,
       }));
   });
 }
 
-export async function uncheckedRemovalNotes(deps: Deps, run: RunState): Promise<readonly RunEventOf<'noted'>[]> {
-  const hosts = [...new Set(run.instances.values().map(({ host }) => host))];
-  const missedOn = async (host: HostName) =>
-    run.created?.intent.is === 'undo'
-      ? sharedRollbacks(deps, run, host)
-      : [...uncheckedDeletions(deps, run, host), ...(await missedTriggers(deps, run, host))];
-  const older = hosts.filter((host) => hasOlderAgent(deps, host, REVISION_OF_PATHS));
-  const found = await mapWithConcurrency(older, missedOn, CATALOG_CONCURRENCY);
-  return mergeNotes(found.flat(), 'older agents may miss more');
+async function unlistedRemovals(deps: Deps, run: RunState, host: HostName): Promise<readonly Gap[]> {
+  const drops = hasOlderAgent(deps, host) ? await jointDrops(deps, run, host) : [];
+  return drops
+    .flatMap((all) => all.find(isRemovedByDefault) ?? [])
+    .slice(0, 1)
+    .map(({ by, kind, key }) => ({
+      host,
+      about: partsOfInstance(by).use,
+      problem: `the agent is too old to list the removal of resources that several roles drop together, such as ${kind} ${key.slice(0, 200)}. Removing such a package takes a second apply`,
+    }));
 }
+
+export const olderAgents: Check = {
+  async report({ planning: { services }, run, created, nodes }) {
+    const gapsOn = async (host: HostName) =>
+      created.intent.is === 'undo'
+        ? sharedRollbacks(services, run, host)
+        : [
+            ...(await unlistedRemovals(services, run, host)),
+            ...uncheckedDeletions(services, run, host),
+            ...(await missedTriggers(services, run, host)),
+          ];
+    const hosts = [...new Set(nodes.map(({ host }) => host))].filter((host) =>
+      hasOlderAgent(services, host, REVISION_OF_PATHS),
+    );
+    const gaps = (await mapWithConcurrency(hosts, gapsOn, CATALOG_CONCURRENCY)).flat();
+    const notes = [...Map.groupBy(gaps, ({ problem }) => problem)].map(([problem, alike]) =>
+      warned(
+        alike[0]?.about ?? created.site,
+        diagnostic('agent_too_old', problem),
+        alike.map(({ host }) => host),
+      ),
+    );
+    return limitNotes(notes);
+  },
+};

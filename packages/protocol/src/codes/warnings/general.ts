@@ -1,7 +1,7 @@
 import type { CodeTable } from '../entry.ts';
 
 /** Warnings that many kinds and roles share, and the default codes of warnings that have none. */
-export const COMMON_WARNINGS = {
+export const GENERAL_WARNINGS = {
   agent_too_old: {
     meaning: "The host's agent is from an earlier release, and lacks something that the site or the plan needs.",
     hint: 'run: controller hosts upgrade',
