@@ -7,14 +7,14 @@ import { commit } from '../../store/core/commit.ts';
 import { findHost } from '../../store/hosts/hosts.ts';
 import { stoppedServices } from '../../store/records.ts';
 
-/** Whether the unit runs again, or somebody has decided against it by masking or removing it. */
+/** Whether the unit runs again, or an operator has masked or removed it. */
 function isResolved(answer: Answer | undefined): boolean {
   if (answer?.is !== 'value') return answer?.is === 'absent';
   const { active, enabled } = answer.value as { readonly active?: string; readonly enabled?: string };
   return active === 'active' || enabled?.startsWith('masked') === true;
 }
 
-/** Asks the hosts about the services that runs have stopped. Returns those that may still be down, and forgets the others. */
+/** Queries the hosts on which runs have stopped services. Returns the services that may still be down, and forgets the rest. */
 export async function checkStoppedServices(
   services: Pick<Services, 'database' | 'hub' | 'secrets'>,
   reach: Reach | undefined,

@@ -54,7 +54,7 @@ export async function appliedSiteForRecipe(
 }
 
 /**
- * Returns one member for each apply, the preferred one first. Backups must go on while a new version is tried on some
+ * Returns one member for each apply, the preferred one first. Backups must continue while a new version is tried on some
  * members, so they use the oldest version that a connected member has.
  */
 function candidates({ services: { hub } }: PlanDeps, members: readonly AppliedState[], { recipe }: Request) {

@@ -14,7 +14,7 @@ import { siteVersions } from '../../store/versions/site-versions.ts';
 
 type OfInstance = Pick<AppliedState, 'instance'>;
 
-/** Returns those of `instances` that lack the code of `source`, or have part of another version besides. */
+/** Returns the instances that lack the code of `source`, or also have part of another version. */
 async function withOtherCode(
   database: Database,
   { site, version }: AppliedState,

@@ -44,7 +44,7 @@ export const mayHaveChanged = ({ instances }: RunState): boolean =>
 export const isAbandoned = (run: RunState, outcome: Outcome): boolean =>
   (outcome === 'cancelled' || (outcome === 'unreachable' && run.cancelling > 0)) && !mayHaveChanged(run);
 
-/** Whether all that a run wrote was a failed restart that its host has undone. Its other roles then get no new version either. */
+/** Whether a run's only changes were failed restarts, which the hosts have undone. Its other roles then get no new version either. */
 async function isFullyUndone(database: Database, { site, run }: Deployment, { instances }: RunState): Promise<boolean> {
   const writers = instances.values().filter(({ job, wrote, begun }) => (job === null ? wrote : begun));
   if (writers.length === 0 || writers.some(({ job, result }) => job !== null || result !== 'failed')) return false;

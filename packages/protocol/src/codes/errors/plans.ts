@@ -35,7 +35,7 @@ export const PLAN_ERRORS = {
     hint: 'list the locks with: controller locks',
   },
   mixed_versions: {
-    meaning: "The site's hosts are not all on its desired version, so unattended work cannot tell which one to use.",
+    meaning: "The site's hosts are not all on its desired version, so a recipe or unattended work cannot choose one.",
     hint: 'complete the apply or roll it back',
   },
   moved: {
