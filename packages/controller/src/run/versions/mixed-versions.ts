@@ -33,7 +33,7 @@ async function withOtherCode(
 }
 
 function refuseIfAny(instances: readonly InstanceId[], { site, version }: AppliedState, hint: string): void {
-  const hosts = [...new Set(instances.map((instance) => partsOfInstance(instance).host))];
+  const hosts = [...new Set(instances.map((instance) => partsOfInstance(instance).host))].sort();
   if (hosts.length === 0) return;
   const message = `version ${version} of the site ${site} is not fully applied on ${foldNames(hosts)}, so its steps cannot run there`;
   throw new ControllerError('mixed_versions', message, { hint });

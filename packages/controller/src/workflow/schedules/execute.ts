@@ -41,9 +41,13 @@ export async function checkTask(deps: WorkflowDeps, task: ScheduledTask, caller:
     await refuseEmptyPatch(deps.planning, task.where);
   }
   if (!('use' in task)) return [];
-  const request = await recipeRequest(deps, task, caller.operator);
-  const { bundle, intent } = request;
-  if (intent.is === 'recipe') roleWithRecipe(await deps.planning.evaluatorOf(bundle).ask({ call: 'site' }), intent);
+  try {
+    const { bundle, intent } = await recipeRequest(deps, task, caller.operator);
+    if (intent.is === 'recipe') roleWithRecipe(await deps.planning.evaluatorOf(bundle).ask({ call: 'site' }), intent);
+  } catch (error) {
+    // The site may be fully applied when the task is due.
+    if (!(error instanceof ControllerError) || error.code !== 'mixed_versions') throw error;
+  }
   return task.is === 'runbook' || Object.keys(task.given).length > 0 ? checkParameters(deps, task, caller) : [];
 }
 

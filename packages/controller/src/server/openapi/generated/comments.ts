@@ -855,7 +855,7 @@ export const COMMENTS: Readonly<Record<string, string>> = {
   "Change/reason": "The reason, if the resource is kept. In a result, a warning about the write.",
   "Change/unknown": "The plan was not approved yet, so it could not check whether this change is needed. `reason` says why.",
   "Diagnostic": "A refusal, warning or note, as users see it.",
-  "Diagnostic/subject": "What it is about: the site, a use, an instance, a host, a place in the source, or a resource as `KIND KEY`.",
+  "Diagnostic/subject": "The site, a use, an instance, a host, a place in the source, or a resource as `KIND KEY`.",
   "Diagnostic/hosts": "The hosts that reported it, if it came from hosts.",
   "Diagnostic/accepted": "The site's reason for accepting this warning.",
   "DiscoveredResource": "A resource that reproduces a finding. `call` is the name of its SDK function.",
