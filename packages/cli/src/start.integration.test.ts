@@ -38,7 +38,7 @@ test.each(CLIENT_COMMANDS)('"controller %s" starts without loading a schema libr
 test('a command that shows no run loads only the tables of its own warnings', () => {
   const loaded = [...loadedModules(join(import.meta.dirname, 'main.ts')), ...loadedWith('hosts')];
   const tables = new Set(loaded.flatMap((url) => /\/codes\/(.*)$/.exec(url)?.[1] ?? []));
-  expect([...tables].sort()).toEqual(['warnings/commands.ts', 'warnings/common.ts']);
+  expect([...tables].sort()).toEqual(['warnings/commands.ts', 'warnings/general.ts']);
 });
 
 test('bundling a site loads no schema library', () => {

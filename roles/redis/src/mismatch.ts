@@ -75,8 +75,7 @@ export function decideMismatch(params: ModuleParams, answers: Observed, primary:
     ...fewerDatabases(params, answers, primary),
   ];
   const blocking = findings.find(({ blocks }) => blocks);
-  const warnings = findings
-    .map(({ problem, advice }) => diagnostic('redis_members_differ', problem, advice));
+  const warnings = findings.map(({ problem, advice }) => diagnostic('redis_members_differ', problem, advice));
   return {
     ...(blocking !== undefined && { mismatch: `${blocking.problem} ${blocking.advice}` }),
     ...(warnings.length > 0 && { warnings }),

@@ -91,7 +91,7 @@ export class MemoryHost implements PendingRestartLedger {
         this.settings.get(name) === 'filled' && !withData?.[i] ? 'it is in use' : undefined,
       ),
     warningsAboutEdit: (before: object, params: object) =>
-      'server' in before && !('server' in params) ? [`it stays on ${before.server}`] : [],
+      'server' in before && !('server' in params) ? [`it stays on ${before.server}` as never] : [],
   };
 
   /** `disk`: a store that undo keeps once it has been created. */

@@ -16,7 +16,8 @@ const store = defineRole({
   clusterProbe: () =>
     ask.file('/copied', {
       until: ({ size }) =>
-        size === 3 || (size > 3 ? passWithWarning('there is more') : inProgress(`it copies: ${size} of 3`, size)),
+        size === 3 ||
+        (size > 3 ? passWithWarning('there is more' as never) : inProgress(`it copies: ${size} of 3`, size)),
     }),
 });
 const call = evaluate(defineSite({ name: 'test', hosts: { a: {} }, use: () => void store.on(['a'], {}) }));

@@ -8,7 +8,7 @@ test('reports who is affected when a resource is restored', async () => {
   const provider: Provider<{ name: string; value: string }, { value: string }> = {
     ...memory.setting,
     affects: async (_, { params, state, back: restorer }) => [
-      `${params.name}: ${state?.value} to ${restorer?.state?.value}`,
+      `${params.name}: ${state?.value} to ${restorer?.state?.value}` as never,
     ],
   };
   if (!isUndoable(provider)) throw new Error('a setting can be undone');

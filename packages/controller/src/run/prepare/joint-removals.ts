@@ -39,7 +39,11 @@ function isCrowded(run: RunState, host: HostName): boolean {
 }
 
 /** Returns the previous declarations of each resource that several instances drop, and that none declares afterwards. */
-export async function jointDrops({ database, blobs }: Deps, run: RunState, host: HostName): Promise<readonly Declaration[][]> {
+export async function jointDrops(
+  { database, blobs }: Deps,
+  run: RunState,
+  host: HostName,
+): Promise<readonly Declaration[][]> {
   const edited = run.instances.onHost(host).filter(({ job, applied, becomes }) => job === null && applied !== becomes);
   if (edited.length < 2 || run.created?.intent.is === 'undo') return [];
   const { before, after } = await hostInstances(database, run, host);
