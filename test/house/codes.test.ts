@@ -38,7 +38,7 @@ test('every code that a script prints is a known warning', () => {
 });
 
 test('every entry is used', () => {
-  const used = new Set([...find(/'([a-z]\w*)'/g), ...inScripts].map(({ code }) => code));
+  const used = new Set([...find(/'([a-z][\w-]*)'/g), ...inScripts].map(({ code }) => code));
   expect([...ALL_CODES].filter((code) => !used.has(code))).toEqual([]);
 });
 

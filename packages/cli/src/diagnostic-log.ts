@@ -1,6 +1,12 @@
 import type { Acceptance } from '@rolecall/protocol/acceptance';
 import { ControllerError } from '@rolecall/protocol/controller-error';
-import { type Diagnostic, identityOf, mergeDiagnostics, needsAttention } from '@rolecall/protocol/diagnostic-list';
+import {
+  type Diagnostic,
+  identityOf,
+  mergeDiagnostics,
+  needsAttention,
+  withAcceptance,
+} from '@rolecall/protocol/diagnostic-list';
 import type { SourceWarning } from '@rolecall/protocol/source-warning';
 import { describeCommandWarning } from './command-warning.ts';
 import { isListed } from './views/diagnostic-text.ts';
@@ -15,6 +21,7 @@ export class DiagnosticLog {
   /** Set by `--fail-on-warning`. */
   isStrict = false;
   #all: readonly Diagnostic[] = [];
+  #acceptances: readonly Acceptance[] = [];
   #ofSource: { readonly site: string; readonly warnings: readonly SourceWarning[] } = { site: '', warnings: [] };
   /** The hosts that each diagnostic has been printed with. */
   readonly #shown = new Map<string, Set<string>>();
@@ -29,7 +36,8 @@ export class DiagnosticLog {
   }
 
   add(diagnostics: readonly Diagnostic[]): void {
-    this.#all = mergeDiagnostics([...this.#all, ...diagnostics.filter(({ severity }) => severity !== 'error')]);
+    const all = [...this.#all, ...diagnostics.filter(({ severity }) => severity !== 'error')];
+    this.#all = mergeDiagnostics(all).map((diagnostic) => withAcceptance(diagnostic, this.#acceptances));
   }
 
   /** Adds diagnostics that the command has printed itself. */
@@ -43,9 +51,10 @@ export class DiagnosticLog {
     this.#ofSource = { site, warnings };
   }
 
-  /** Adds the warnings that were held, and returns them. */
+  /** Adds the warnings that were held, and returns them. The acceptances then apply to all of the command's warnings. */
   release(acceptances?: readonly Acceptance[]): readonly Diagnostic[] {
     const { site, warnings } = this.#ofSource;
+    this.#acceptances = acceptances ?? this.#acceptances;
     const released = warnings.map((it) =>
       describeCommandWarning(it, { subject: it.at ? showSource(it.at) : site }, acceptances),
     );

@@ -61,3 +61,12 @@ test("escapes control characters, and gives an older controller's warning a code
     /^warning: query: a\\x07 \[shop\.bell\]\n {2}b\\x07\nwarning: query: old \[controller_warning\]\n/,
   );
 });
+
+test('the site can accept a warning that came before it was evaluated', () => {
+  const diagnostics = Object.assign(new DiagnosticLog(), { isStrict: true });
+  const stderr = { write: () => true } as never;
+  warn({ stderr, diagnostics }, 'git', diagnostic('commit_not_recorded', 'this run will not name a commit'));
+  expect(diagnostics.fails).toBe(true);
+  diagnostics.release([{ code: 'commit_not_recorded', reason: 'We deploy from an archive' }]);
+  expect(diagnostics.fails).toBe(false);
+});

@@ -14,6 +14,12 @@ export const needsAttention = ({ severity, accepted }: Diagnostic): boolean =>
 const matchesSubject = ({ subject: accepted }: Acceptance, subject: string): boolean =>
   accepted === undefined || accepted === subject || accepted === subject.replace(/:\d+:\d+$/, '');
 
+/** Marks a warning as accepted, if the site accepts it. */
+export function withAcceptance(diagnostic: Diagnostic, acceptances: readonly Acceptance[]): Diagnostic {
+  const found = acceptances.find((it) => it.code === diagnostic.code && matchesSubject(it, diagnostic.subject));
+  return found === undefined ? diagnostic : { ...diagnostic, accepted: found.reason };
+}
+
 /** Only the codes of users' roles contain a dot. */
 export const hintForUnknown = (code: string): string =>
   code.includes('.') ? 'see the documentation of the role' : `run: controller explain ${code}`;
@@ -27,16 +33,11 @@ export const describerOf =
     acceptances: readonly Acceptance[] = [],
   ): Diagnostic => {
     const entry = Object.hasOwn(table, code) ? table[code] : undefined;
-    const acceptance = acceptances.find((it) => it.code === code && matchesSubject(it, subject));
-    return {
-      code,
-      severity: entry?.isNote ? 'note' : 'warning',
-      subject,
-      hosts,
-      message,
-      hint: hint ?? entry?.hint ?? hintForUnknown(code),
-      ...(acceptance && { accepted: acceptance.reason }),
-    };
+    const severity = entry?.isNote ? 'note' : 'warning';
+    return withAcceptance(
+      { code, severity, subject, hosts, message, hint: hint ?? entry?.hint ?? hintForUnknown(code) },
+      acceptances,
+    );
   };
 
 /** The compiler and the controller both find a literal shell line, at different places of the same file. */

@@ -82,3 +82,8 @@ describe('fitDiagnostics', () => {
     expect(partsOf(fitted)).toEqual([{ code: 'shop.slow', message: expect.stringMatching(/^m{100,}$/) }]);
   });
 });
+
+test('splits the warnings that an older agent has joined', () => {
+  const texts = [diagnostic('check_skipped', 'a', 'b'), 'c', diagnostic('shop.cold', 'd', 'e')];
+  expect(splitDiagnostics(`3 warnings: ${texts.join(' | ')}`)).toEqual(texts);
+});

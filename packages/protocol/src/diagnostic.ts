@@ -80,7 +80,11 @@ export function warningAbout({ kind, key }: Pick<Warning, 'kind' | 'key'>, text:
 export const joinDiagnostics = (texts: readonly DiagnosticText[]): DiagnosticText =>
   [...new Set(texts)].join('\n') as DiagnosticText;
 
-export const splitDiagnostics = (text: string): readonly string[] => text.split(/(?<= \[code: [\w.-]{1,64}\])\n/);
+/** Agents from 0.3.0 and earlier count a command's warnings, and join them with bars. */
+export const splitDiagnostics = (text: string): readonly string[] =>
+  /^\d+ warnings: .* \[code: /.test(text)
+    ? text.replace(/^\d+ warnings: /, '').split(' | ')
+    : text.split(/(?<= \[code: [\w.-]{1,64}\])\n/);
 
 /** Shortens one or more joined warnings to `max` characters without losing a code, and counts the rest. */
 export function fitDiagnostics(text: string, max: number): string {

@@ -40,6 +40,12 @@ export const deletionsOf = (resource: WithPaths, by: Deletion['by']): readonly D
 export const ownUsesAgainst = ({ onlyIf }: { readonly onlyIf?: unknown }): readonly PathUse[] =>
   onlyIf === undefined ? ['data'] : [];
 
+/** Whether other resources now write all the files that removing `resource` would delete. They are then left in place. */
+export const isTakenOver = (resource: WithPaths, uses: readonly ResourcePath[]): boolean =>
+  usesOf(resource, ['files', 'trees']).every(
+    ({ path, how }) => how === 'files' && uses.some((use) => use.path === path && ['files', 'edits'].includes(use.how)),
+  );
+
 function isExempt({ kind, key, path, how }: Deletion, use: ResourcePath): boolean {
   // The last role that declares a shared resource removes it.
   if (kind === use.kind && key === use.key) return true;

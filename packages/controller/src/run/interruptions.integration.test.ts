@@ -59,6 +59,12 @@ beforeEach(() => {
 describe('with a running cluster', () => {
   beforeEach(() => apply({}));
 
+  test("an offline host is gated if its change may trigger another role's service", async () => {
+    await bed.controller.hub.unlink('c' as HostName);
+    const events = await bed.controller.finished(await plan({ ...OTHER_SITE, how: 'file' }));
+    expect(all(events, 'interrupts')).toMatchObject([{ instance: 'tuning@c', clusters: [{ use: 'db' }] }]);
+  });
+
   test.each(['reboot', 'service', 'command'] as const)(
     "another role's %s drains one member at a time, the primary last",
     async (how) => {

@@ -37,7 +37,10 @@ describe('a change that breaks the probe without restarting a service', () => {
     const events = await bed.finish(await bed.apply({ bundle }));
     expect(endOf(events)?.outcome).toBe('changed');
     expect(all(events, 'probed').filter(({ why }) => why !== '')).toMatchObject([
-      { instance: 'shop@a', why: 'the health check failed right after the change: the server returned HTTP 403' },
+      {
+        instance: 'shop@a',
+        why: 'the health check failed right after the change: the server returned HTTP 403 [code: unhealthy_after_change]',
+      },
     ]);
   });
 });

@@ -158,6 +158,13 @@ describe('on a partly applied site', () => {
     expect(await versionFor('replace', 'c')).toBe(2);
   });
 
+  test('a host that is down does not block a runbook', async () => {
+    await apply(1);
+    await apply(2, { limit: 'a,b' });
+    await bed.controller.hub.unlink('c' as never);
+    expect(await versionFor('runbook')).toBe(2);
+  });
+
   test('a role that was applied separately does not block a runbook', async () => {
     await apply(1);
     await apply(2, { tags: ['cron'] });

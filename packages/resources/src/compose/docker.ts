@@ -7,6 +7,8 @@ const ENVIRONMENT = { HOME: '/root' };
 /** Allows for large images on slow connections. */
 const PULL_TIMEOUT_MS = 3_600_000;
 
+export const hasDocker = async (host: Host): Promise<boolean> => (await host.stat('/usr/bin/docker')) !== undefined;
+
 /** Returns the command for a project whose file is on standard input. */
 export const composeArgv = (name: string, directory: string, ...args: readonly string[]): readonly string[] => [
   ...['docker', 'compose', '--ansi=never', `--project-name=${name}`, `--project-directory=${directory}`, '--file=-'],

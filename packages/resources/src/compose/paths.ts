@@ -17,7 +17,16 @@ function parse(content: string): unknown {
   }
 }
 
-/** Reads the host's paths from the Compose file. It cannot see included files, or variables that `.env` sets. */
+/** Whether the project may mount paths that `composePaths` cannot see, through other files or variables. */
+export function hasHiddenMounts({ content = '' }: Partial<ComposeParams>): boolean {
+  const file = parse(content);
+  const services = entriesIn(file, 'services');
+  const volumes = [file, ...services].map((parent) => field(parent, 'volumes'));
+  const hasOtherFiles = [field(file, 'include'), ...services.map((service) => field(service, 'extends'))].some(Boolean);
+  return hasOtherFiles || /[$~]/.test(JSON.stringify(volumes));
+}
+
+/** Reads the host's paths from the Compose file. */
 export function composePaths({ content = '', directory = '/', environment = {} }: ComposeParams): KindPaths {
   const file = parse(content);
   const expand = (values: readonly unknown[]): readonly string[] =>
@@ -27,15 +36,15 @@ export function composePaths({ content = '', directory = '/', environment = {} }
         text.replace(VARIABLE, (all, bare, name, fallback) => environment[bare ?? name] || fallback || all),
       );
   const resolve = (paths: readonly string[]): readonly string[] =>
-    paths.filter((path) => !path.startsWith('$')).map((path) => posix.resolve(directory, path));
+    paths.filter((path) => !/^[$~]/.test(path)).map((path) => posix.resolve(directory, path));
   const services = entriesIn(file, 'services');
   const volumes = services.flatMap((service) => entriesIn(service, 'volumes'));
   const sources = [
     // Without a colon, it is an anonymous volume.
     ...expand(volumes).flatMap((volume) => /^([^:]*):/.exec(volume)?.[1] ?? []),
-    ...expand(volumes.map((volume) => field(volume, 'source'))),
     ...expand(entriesIn(file, 'volumes').map((volume) => field(field(volume, 'driver_opts'), 'device'))),
   ];
+  const bound = expand(volumes.filter((it) => field(it, 'type') === 'bind').map((volume) => field(volume, 'source')));
   const files = expand([
     ...services
       .flatMap((service) => field(service, 'env_file'))
@@ -43,5 +52,8 @@ export function composePaths({ content = '', directory = '/', environment = {} }
       .map((entry) => field(entry, 'path') ?? entry),
     ...[...entriesIn(file, 'configs'), ...entriesIn(file, 'secrets')].map((entry) => field(entry, 'file')),
   ]);
-  return { data: [directory, ...resolve(sources.filter((source) => /^[./]/.test(source)))], needs: resolve(files) };
+  return {
+    data: [directory, ...resolve([...bound, ...sources.filter((source) => /^[./]/.test(source))])],
+    needs: resolve(files),
+  };
 }

@@ -6,7 +6,7 @@ import type { Observed, Provider } from '../contract/provider.ts';
 import { readEach, reasonOf } from '../host/read-each.ts';
 import { changesOf, describe } from './changes.ts';
 import { changedVolumes, differsOnlyInLabels } from './definitions.ts';
-import { containersOf, pullImages, run } from './docker.ts';
+import { containersOf, hasDocker, pullImages, run } from './docker.ts';
 import type { Project } from './model.ts';
 import { inspectProject } from './project.ts';
 import { refuseOtherDirectory, refuseUnsafeChanges } from './refusals.ts';
@@ -28,8 +28,6 @@ export interface ComposeState {
 const UP_TO_DATE = 'up to date';
 /** The revision in a snapshot of a project that was started by hand. */
 const BY_HAND = 'started by hand';
-
-const hasDocker = async (host: Host): Promise<boolean> => (await host.stat('/usr/bin/docker')) !== undefined;
 
 const projectOf = async (host: Host, params: ComposeParams): Promise<Project> =>
   inspectProject(host, params.name, await resolveProject(host, params));

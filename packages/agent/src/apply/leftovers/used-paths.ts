@@ -1,11 +1,13 @@
 // Protects the paths that are in use from removals, from `absent` and from rollbacks.
+
 import type { CatalogResource } from '@rolecall/protocol';
-import type { AnyProvider } from '@rolecall/resources';
+import type { AnyProvider, Host } from '@rolecall/resources';
+import { hasHiddenMounts, mountedPaths } from '@rolecall/resources/compose-mounts';
 import { MANAGED, pathsOf } from '@rolecall/resources/kind-paths';
 import {
   deletionsOf,
   describeUse,
-  findConflicts,
+  isTakenOver,
   isWithin,
   KEPT,
   ownUsesAgainst,
@@ -37,10 +39,28 @@ type Conflict = PathConflict<Use>;
 const ownedBy = (instance: string, uses: readonly ResourcePath[]): readonly Use[] =>
   uses.map((use) => ({ ...use, instance }));
 
-const usesAround = async ({ instance, declared, neighbours, select }: Surroundings): Promise<readonly Use[]> => [
-  ...declared.flatMap((resource) => ownedBy(instance, usesOf(resource))),
-  ...(await fromNeighbours(neighbours, select, (resource) => usesOf(resource))),
-];
+/** With `host`, also asks Docker for the mounts that a Compose file does not spell out. */
+async function usesAround(
+  { instance, declared, neighbours, select }: Surroundings,
+  host?: Host,
+): Promise<readonly Use[]> {
+  const describe = (resource: CatalogResource) => [
+    {
+      key: resource.key,
+      uses: usesOf(resource),
+      isPartial: resource.kind === 'compose' && hasHiddenMounts(resource.params),
+    },
+  ];
+  const all = [
+    ...declared.flatMap(describe).map((own) => ({ ...own, instance })),
+    ...(await fromNeighbours(neighbours, select, describe)),
+  ];
+  const uses = all.flatMap((it) => ownedBy(it.instance, it.uses));
+  for (const { key, instance: owner, isPartial } of all)
+    for (const path of host && isPartial ? await mountedPaths(host, key) : [])
+      uses.push({ kind: 'compose', key, path, how: 'data', instance: owner });
+  return uses;
+}
 
 const isByName = ({ deletion, use }: Conflict): boolean => isWithin(deletion.path, use.path);
 
@@ -74,12 +94,13 @@ export function withAbsentChecks(resources: readonly BoundResource[], around: Su
     if (deletions.length === 0 || !(around.knowsRun || resource.params.recursive === true)) return bound;
     const check = async (host: BoundResource['host']): Promise<void> => {
       uses ??= usesAround(around);
-      const own = around.declared.flatMap((other) => ownedBy(around.instance, usesOf(other, ownUsesAgainst(resource))));
-      const conflict =
-        findConflicts(deletions, own)[0] ??
-        (await conflictsOnHost(host, deletions, await uses)).find(
-          (found) => found.use.instance !== around.instance || !isByName(found),
-        );
+      const inUse = await (resource.params.recursive === true ? usesAround(around, host) : uses);
+      const conflict = (await conflictsOnHost(host, deletions, inUse)).find(
+        (found) =>
+          found.use.instance !== around.instance ||
+          !isByName(found) ||
+          ownUsesAgainst(resource).includes(found.use.how),
+      );
       if (conflict !== undefined) throw refusal(conflict);
     };
     const checked: AnyProvider = {
@@ -105,17 +126,22 @@ export async function withoutUsedPaths(
   const staying = new Set(withAction(leftovers, 'keep').flatMap((it) => ownedBy(around.instance, usesOf(it, KEPT))));
   const links = around.declared.filter(({ kind, onlyIf }) => kind === 'link' && onlyIf === undefined);
   const targets = new Map(links.map((link) => [link.key, pathsOf(link, ['needs'])[0] ?? link.key]));
-  const found = await conflictsOnHost(host, deletions, [...(await usesAround(around)), ...staying], targets);
+  // Removing a file must stay possible while Docker is down, because it may be what repairs Docker.
+  const inUse = await usesAround(around, deletions.some(({ how }) => how === 'trees') ? host : undefined);
+  const found = await conflictsOnHost(host, deletions, [...inUse, ...staying], targets);
   const conflicts = byDeleter(found.filter((conflict) => !staying.has(conflict.use) || !isByName(conflict)));
   return leftovers.map((bound) => {
     const own = conflicts.get(idOf(bound)) ?? [];
     const named = own.find(isByName);
     if (named === undefined) return own[0] === undefined ? bound : kept(bound, explain(own[0]));
-    const heirs = own.filter(({ use }) => use.how === 'files' || use.how === 'edits');
-    const isTakenOver = usesOf(bound.resource, ['files', 'trees']).every(
-      ({ path, how }) => how === 'files' && heirs.some(({ use }) => use.path === path),
-    );
-    if (isTakenOver) return kept(bound, explain(heirs[0] ?? named));
+    const takenOver = own.find(({ use }) => isTakenOver(bound.resource, [use])) ?? named;
+    if (
+      isTakenOver(
+        bound.resource,
+        own.map(({ use }) => use),
+      )
+    )
+      return kept(bound, explain(takenOver));
     if (!around.knowsRun) return bound;
     return { ...bound, provider: { ...bound.provider, write: () => Promise.reject(refusal(named)) } };
   });

@@ -10,6 +10,6 @@ test.each<[string, z.ZodType]>([
   const resource = { kind: 'file', key: '/etc/rolecall/facts.d/.raid.schema.json', params } as unknown as Declared;
   const claim = { use: 'fact-raid' as UseName, resource };
   expect(factSchemaNotes([claim, claim])).toMatchObject(
-    ignored === '' ? [] : [{ note: expect.stringContaining(`raid: ${ignored}.`) }],
+    ignored === '' ? [] : [{ note: expect.stringMatching(`raid: ${ignored}$`) }],
   );
 });

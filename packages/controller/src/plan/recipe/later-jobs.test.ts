@@ -18,7 +18,7 @@ test("names only the site's keyed jobs that succeeded after the backup", async (
     const record = { site, use: 'app', job, key, run: 'r1', host: 'db-1', assignment: null } as never;
     await commit(database, recordJobStart(record), recordJobEnd(record, state));
   }
-  expect(await laterJobWarnings({ database }, 'shop', 0)).toEqual([expect.stringContaining('query: app.migrate. ')]);
+  expect(await laterJobWarnings({ database }, 'shop', 0)).toEqual([expect.stringContaining('query: app.migrate [')]);
   expect(await laterJobWarnings({ database }, 'wiki', 0)).toEqual([expect.stringContaining('app.upgrade-schema')]);
   expect(await laterJobWarnings({ database }, 'shop', Date.now())).toEqual([]);
   expect(await laterJobWarnings({ database, scope: { sees: () => false } as never }, 'shop', 0)).toEqual([]);
@@ -29,7 +29,7 @@ test("names only the site's keyed jobs that succeeded after the backup", async (
         { recipe, use: 'db', given } as never,
         { site: 'shop', hosts: [], params: {} } as never,
       )
-    ).map(({ note }) => note);
+    ).map(({ note, hint }) => `${note}; ${hint}`);
   expect(await notes({})).toEqual([expect.stringMatching(/may be newer.*app\.migrate \(.*retry app\.migrate$/)]);
   expect(await notes({ time: '2001-01-01T00:00:00Z' })).toEqual([expect.stringContaining('are newer')]);
   expect(await notes({ time: '2999-01-01T00:00:00+01:00' })).toEqual([]);

@@ -166,6 +166,12 @@ describe('an offline host', () => {
     expect(refusal).toContain('r0@h would delete /srv/x, but r1@h declares directory /srv/x/db');
   });
 
+  test('may replace a file with another kind that writes it', async () => {
+    const dropping = { applied: [at('file', '/etc/cron.d/shop', {}, { content: '' })], action: 'offline' };
+    const cron = { kind: 'cron', key: 'shop', params: { name: 'shop' }, source };
+    expect(await check(REVISION_OF_PATHS, dropping, { applied: [cron] })).toEqual(ALLOWED);
+  });
+
   test('may not get a recursive absent that holds a declared path', async () => {
     const remain = [at('absent', '/srv/x', {}, { recursive: true })];
     const { refusal } = await check(OLDER, { applied: [], action: 'offline', remain }, child);

@@ -1,5 +1,5 @@
 import type { CatalogResource, Change } from '@rolecall/protocol';
-import { type Deletion, deletionsOf } from '@rolecall/resources/path-conflicts';
+import { type Deletion, deletionsOf, isTakenOver, usesOf } from '@rolecall/resources/path-conflicts';
 import { flatMapAsync } from '../../async-arrays.ts';
 import { resourcesIn } from '../../content/blobs/resources-in.ts';
 import type { InstanceState } from '../state/instance-state.ts';
@@ -59,8 +59,13 @@ export async function removalsOf(
 ): Promise<readonly Resource[]> {
   if (!isOffline(node)) return declarationsOf(deps, node, changesOf(node, 'remove'), before);
   if (node.applied === null || node.catalog === null || node.applied === node.becomes) return [];
-  const declared = new Set((await flatMapAsync(after, ({ catalog }) => resourcesIn(deps.blobs, catalog))).map(idOf));
-  return (await resourcesIn(deps.blobs, node.applied)).filter((it) => isRemoved(it) && !declared.has(idOf(it)));
+  const declared = await flatMapAsync(after, ({ catalog }) => resourcesIn(deps.blobs, catalog));
+  const ids = new Set(declared.map(idOf));
+  const uses = declared.flatMap((resource) => usesOf(resource));
+  const isReplaced = (resource: Resource) => deletionsOf(resource, 'removal').length > 0 && isTakenOver(resource, uses);
+  return (await resourcesIn(deps.blobs, node.applied)).filter(
+    (it) => isRemoved(it) && !ids.has(idOf(it)) && !isReplaced(it),
+  );
 }
 
 export const deletedBy = (resources: readonly Resource[], by: Deletion['by']): readonly PlannedDeletion[] =>

@@ -75,7 +75,9 @@ async function refuseMixed(
   if (recipe === undefined || ['backup', 'upgrade', 'drill'].includes(recipe)) return;
   if (recipe === 'runbook') {
     const { graph } = await checkSite(planning, planning.evaluatorOf(source.bundle));
-    return refuseMixedRunbook(database, source, use, graph.hosts.get(use) ?? []);
+    // A host that is down misses every apply, and runbooks must work during an outage.
+    const hosts = (graph.hosts.get(use) ?? []).filter((name) => planning.services.hub.isLinked(name));
+    return refuseMixedRunbook(database, source, use, hosts);
   }
   // The member that is to be replaced may have missed the last apply.
   const leaving = [host, ...(await departedMembers(database, source.site, use)).map((member) => member.host)];

@@ -7,7 +7,7 @@ export interface InterruptionSite {
   readonly tuned?: readonly string[];
   readonly maxUnavailable?: number;
   readonly version?: number;
-  readonly how?: 'reboot' | 'service' | 'command' | 'shutdown' | 'job';
+  readonly how?: 'reboot' | 'service' | 'command' | 'shutdown' | 'file' | 'job';
   readonly together?: boolean;
 }
 
@@ -36,6 +36,7 @@ export function interruptionSite(options: InterruptionSite) {
     service: () => restartedBy('/etc/tuning'),
     command: () => [command('restart', { argv: RESTART })],
     shutdown: () => [command('reboot soon', { argv: ['shutdown', '-r', '+1'] })],
+    file: () => [file(`/etc/db-${version}`, { content: '' })],
     job: () => [],
   };
   const tuning = defineRole({

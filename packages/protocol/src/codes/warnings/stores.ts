@@ -84,7 +84,6 @@ export const STORE_WARNINGS = {
     meaning:
       'The start guard detects an old copy of the data directory, but not of a separate volume with WAL or a tablespace.',
     hint: 'always revert all volumes of a member together',
-    isNote: true,
   },
   wal_not_archived: {
     meaning: "PostgreSQL's latest changes are not in the backup repository, so a restore cannot bring them back.",

@@ -1,6 +1,7 @@
 import type { Change, Fault, HostName, InstanceId, InterruptedCluster, RunEvent, Sha256 } from '@rolecall/protocol';
 import { diagnostic } from '@rolecall/protocol/diagnostic';
 import { titleOf } from '@rolecall/protocol/id-parts';
+import { flatMapAsync } from '../../../async-arrays.ts';
 import { resourcesIn } from '../../../content/blobs/resources-in.ts';
 import { faultOf } from '../../../fault.ts';
 import { AppliedClusters, type ClusterName, clusterKey } from '../../../plan/availability/applied-clusters.ts';
@@ -127,11 +128,16 @@ class InterruptionPlanner {
     if (this.#run.created?.intent.is === 'undo') {
       // A rollback's catalog has no resources, and only what its plan lists is restored.
       const listed = new Set<object>(planned.changes);
-      return stopsIn(await this.#resourcesOf(applied), planned.changes).filter(({ by }) => listed.has(by));
+      const own = await this.#resourcesOf(applied);
+      const all = [...own, ...(await this.#triggered(host, planned.changes, own))];
+      return stopsIn(all, planned.changes).filter(({ by }) => listed.has(by));
     }
     const resources = await this.#resourcesOf(catalog);
-    if (planned.outcome === 'unreachable')
-      return stopsIn(resources, likelyChanges(await this.#resourcesOf(applied), resources));
+    if (planned.outcome === 'unreachable') {
+      const watchers = (await this.#appliedOn(host, instance)).filter(({ params }) => params.restartOn ?? params.runOn);
+      const all = [...watchers, ...resources];
+      return stopsIn(all, likelyChanges([...watchers, ...(await this.#resourcesOf(applied))], all));
+    }
     const mayPrecede = (other: InstanceState): boolean =>
       other.job === null && other.use !== use && !other.after.some((id) => id === instance || id === barrierId(use));
     const otherChanges = this.#run.instances
@@ -151,9 +157,13 @@ class InterruptionPlanner {
       changes.filter(({ kind, action }) => kind === 'command' && action === 'run').map(({ key }) => key),
     );
     for (const { kind, key } of own) if (kind === 'command') keys.delete(key);
-    const applied = keys.size === 0 ? [] : await appliedRowsOn(this.#planning.services.database, host);
-    const resources = await Promise.all(applied.map(({ catalog }) => this.#resourcesOf(catalog)));
-    return resources.flat().filter(({ kind, key }) => kind === 'command' && keys.has(key));
+    const applied = keys.size === 0 ? [] : await this.#appliedOn(host);
+    return applied.filter(({ kind, key }) => kind === 'command' && keys.has(key));
+  }
+
+  async #appliedOn(host: HostName, except?: InstanceId) {
+    const rows = await appliedRowsOn(this.#planning.services.database, host);
+    return flatMapAsync(rows, ({ instance, catalog }) => this.#resourcesOf(instance === except ? null : catalog));
   }
 
   async #stopsOfJob({ instance, host, planned }: InstanceState): Promise<readonly CausedStop[]> {
