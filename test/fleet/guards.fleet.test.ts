@@ -58,5 +58,7 @@ test('the new programs of an operator who needs approval run only after approval
   expect((await cli('audit')).said).toMatch(new RegExp(`junior +plan +guards \\(run ${plan}\\)`));
   expect(await cli('approvals', 'approve', plan, '-y')).toEqual({ exitCode: 0, said: expect.any(String) });
   expect([await traced(), await exists('/srv/approved')]).toEqual(['guard\nquestion\nvalidator\n', true]);
-  expect((await cli(...asJunior, 'plan', site.path)).said).toMatch(/guard is allowed to write.*nothing to change/s);
+  expect((await cli(...asJunior, 'plan', site.path, '--diff')).said).toMatch(
+    /guard is allowed to write.*nothing to change/s,
+  );
 }, 400_000);

@@ -70,7 +70,7 @@ const printError = async (error: unknown, debug: boolean): Promise<void> =>
 
 /** Ends a command that met a warning with `--fail-on-warning`. An exit code that reports a failure stays. */
 async function failOnWarnings(context: Required<Context>): Promise<void> {
-  const failure = context.diagnostics.failure('the command itself has finished');
+  const failure = context.diagnostics.failure('nothing was stopped or undone');
   const code = Number(process.exitCode ?? EXIT.success);
   if (failure === undefined || code === EXIT.refused || code === EXIT.interrupted) return;
   report(context);

@@ -10,9 +10,11 @@ export type { Diagnostic };
 export const needsAttention = ({ severity, accepted }: Diagnostic): boolean =>
   severity === 'warning' && accepted === undefined;
 
-/** A file's name accepts every place in it, because lines move. */
-const matchesSubject = ({ subject: accepted }: Acceptance, subject: string): boolean =>
-  accepted === undefined || accepted === subject || accepted === subject.replace(/:\d+:\d+$/, '');
+/** A file accepts every place in it, because lines move. Only its name counts, because paths depend on the working directory. */
+function matchesSubject({ subject: accepted }: Acceptance, subject: string): boolean {
+  const file = /([^/]+):\d+:\d+$/.exec(subject)?.[1];
+  return accepted === undefined || accepted === subject || accepted.split('/').at(-1) === file;
+}
 
 /** Marks a warning as accepted, if the site accepts it. */
 export function withAcceptance(diagnostic: Diagnostic, acceptances: readonly Acceptance[]): Diagnostic {

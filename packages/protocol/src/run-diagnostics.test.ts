@@ -42,6 +42,7 @@ test.each([
   [{ code: 'check_skipped', subject: 'file /etc/motd' }, 'file /etc/motd', true],
   [{ code: 'check_skipped', subject: 'file /etc/motd' }, 'file /etc/motd.d', false],
   [{ code: 'check_skipped', subject: 'site.ts' }, 'site.ts:7:3', true],
+  [{ code: 'check_skipped', subject: 'shop/site.ts' }, '../site.ts:7:3', true],
   [{ code: 'check_skipped', subject: 'site.ts:7:3' }, 'site.ts:8:3', false],
   [{ code: 'shell_line' }, 'file /etc/motd', false],
 ])('%j accepts a warning about %s: %s', (acceptance, subject, isAccepted) => {

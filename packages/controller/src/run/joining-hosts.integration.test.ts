@@ -180,8 +180,8 @@ describe('preflight of a host that a recipe adds', () => {
       host === 'd' && ask === 'ports' ? { is: 'unknown', reason: 'it is busy' } : undefined;
     expect(await notesOf(await planned('b', ['sizes']))).toEqual(
       expect.arrayContaining([
-        'd: memory: 1 GB; expected: 2 GB for db',
-        'd: ports in use: not measured; expected: measured',
+        'warning: d: memory: 1 GB; expected: 2 GB for db',
+        'warning: d: ports in use: not measured; expected: measured',
       ]),
     );
   });

@@ -92,8 +92,9 @@ describe('a host that was left with an unproven change', () => {
     const undone = await bed.finish(endOf(events)?.rollback as RunId);
     expect([bed.releases(), notesIn(undone)]).toEqual([
       '2111',
-      [expect.stringMatching(`returns a to the change of run ${failed}.*controller rollback ${failed}`)],
+      [expect.stringContaining(`returns a to the change of run ${failed}`)],
     ]);
+    expect(all(undone, 'noted')[0]?.hint).toContain(`controller rollback ${failed}`);
     await bed.finish(await bed.apply({ intent: { is: 'undo', run: failed } }));
     expect(bed.releases()).toBe('1111');
   });

@@ -13,6 +13,7 @@ import { UNAPPROVED, unknownRole } from '../scope/withheld.ts';
 import { sealPlannedSecrets } from '../secrets/catalog-secrets.ts';
 import { disturbanceOf, sharedReasons } from './disturbance.ts';
 import { planWithPackages } from './plan-with-packages.ts';
+import { withoutProvided } from './prerequisites.ts';
 import { siblingsOf } from './siblings.ts';
 import { stageCatalog } from './stages.ts';
 
@@ -63,7 +64,7 @@ export async function readInstance(
       warnings: limitWarnings([
         ...restartWarning(target, changes),
         ...olderAgentWarnings(services.hub.revisionOf(host), changes),
-        ...warnings,
+        ...(await withoutProvided(services, prepared, target, warnings)),
       ]),
     };
     return { event: 'planned', instance, outcome, ...found, fault: null };

@@ -4,6 +4,7 @@ import { PATH_USERS } from '@rolecall/resources/path-users';
 import { noteApplied } from '../../store/applied/applied.ts';
 import { commit } from '../../store/core/commit.ts';
 import type { Database } from '../../store/core/database.ts';
+import { beginWrites } from '../../store/instances/partial-writes.ts';
 import { openSqlite } from '../../store/sqlite/engine.ts';
 import { olderAgents } from './checks/older-agents.ts';
 import { removals } from './checks/removals.ts';
@@ -35,6 +36,8 @@ type Role = {
   readonly action?: string;
   readonly remain?: Resources;
   readonly site?: string;
+  /** Its only apply failed. */
+  readonly hasFailed?: true;
 };
 
 async function check(revision: number, ...roles: readonly Role[]) {
@@ -49,10 +52,11 @@ async function check(revision: number, ...roles: readonly Role[]) {
     return hash;
   };
   const nodes: object[] = [];
-  for (const [index, { applied, action, remain, site = 's' }] of roles.entries()) {
+  for (const [index, { applied, action, remain, site = 's', hasFailed }] of roles.entries()) {
     const instance = `r${index}@${host}`;
     const catalog = store(instance, [...applied, ...(remain ?? [])]);
-    await commit(database, noteApplied({ site, instance, catalog, after: [], run: 'r' } as never));
+    const row = { site, instance, catalog, run: 'r' };
+    await commit(database, hasFailed ? beginWrites(row as never) : noteApplied({ ...row, after: [] } as never));
     const changes = (action === 'nothing' ? [] : applied).map((resource) => ({ action, differences: [], ...resource }));
     const planned = action === 'offline' ? { outcome: 'unreachable', changes: [] } : { changes };
     const isWrite = action === 'update';
@@ -135,6 +139,12 @@ describe.each<[string, (path: string) => Role]>([
       ALLOWED,
     );
   });
+});
+
+test('a site whose apply failed protects its paths too', async () => {
+  const failed = { applied: [container], site: 'late', hasFailed: true as const };
+  const { refusal } = await check(REVISION_OF_PATHS, { applied: [data('always')], action: 'remove' }, failed);
+  expect(refusal).toContain('r1@h in site "late" declares container shop');
 });
 
 test('the refusal names the container, its role and its volume', async () => {

@@ -5,6 +5,7 @@ import { flatMapAsync } from '../../async-arrays.ts';
 import { CATALOG_CONCURRENCY, resourcesIn } from '../../content/blobs/resources-in.ts';
 import { mapWithConcurrency } from '../../plan/index.ts';
 import { isOfDrill } from '../../plan/recipe/drill.ts';
+import { unfinishedCatalogsOn } from '../../store/instances/partial-writes.ts';
 import type { InstanceState } from '../state/instance-state.ts';
 import type { RunState } from '../state/state.ts';
 import { type HostInstance, hostInstances } from './host-instances.ts';
@@ -53,9 +54,13 @@ async function whyNotDelete(deps: Deps, run: RunState, node: InstanceState): Pro
   }
   const removals = await removalsOf(deps, node, { before, after });
   const deletions = [...deletedBy(removals, 'removal'), ...(await clearedBy(deps, node))];
+  // A role whose apply failed still means to use its paths, and may have begun to.
+  const inRun = run.instances.onHost(node.host).flatMap(({ instance, formerly }) => [instance, ...formerly]);
+  const unfinished = deletions.length === 0 ? [] : await unfinishedCatalogsOn(deps.database, node.host);
+  const users = [...after, ...unfinished.filter(({ instance }) => !inRun.includes(instance))];
   return (
     (await whyDeclaredElsewhere(deps, site, node, removals, after)) ??
-    (await whyUsed(deps, site, node, deletions, after)) ??
+    (await whyUsed(deps, site, node, deletions, users)) ??
     // A drill's cleanup cannot be edited, and everything in its directories is its own.
     (isOfDrill(site) ? undefined : await whyKept(deps, run, node, deletions, before))
   );

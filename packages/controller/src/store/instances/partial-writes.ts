@@ -1,4 +1,4 @@
-import type { InstanceId, RunId, Sha256 } from '@rolecall/protocol';
+import type { HostName, InstanceId, RunId, Sha256 } from '@rolecall/protocol';
 import { sql } from 'kysely';
 import { defineLookup } from '../core/lookup.ts';
 import type { Reader } from '../core/reader.ts';
@@ -52,6 +52,17 @@ const savedRows = defineLookup(
 
 export const partialWrites = (reader: Reader, site: string, instance?: InstanceId): Promise<readonly PartialWrite[]> =>
   instance === undefined ? selectWrites(reader, site).execute() : writeRows(reader, instance, site);
+
+/** Returns the catalogs that failed runs have begun to apply on a host, in any site. */
+export async function unfinishedCatalogsOn({ query }: Reader, host: HostName) {
+  const rows = await query
+    .selectFrom('partial_write')
+    .select(['site', 'instance', 'catalog'])
+    .distinct()
+    .where('instance', 'like', `%@${host}`)
+    .execute();
+  return rows.flatMap(({ catalog, ...row }) => (catalog === null ? [] : { ...row, catalog }));
+}
 
 /**
  * Records that a catalog was sent to its host, and saves the earlier partial writes in case this run is rolled back.
