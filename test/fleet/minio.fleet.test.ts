@@ -166,12 +166,12 @@ describe('the MinIO example on three hosts', () => {
   ];
 
   test.each(impossible)(
-    'refuses a recipe for %s with a one-line error and touches no host',
+    'refuses a recipe for %s with a one-line error and a hint, and touches no host',
     async (_, args, pattern) => {
       const before = await Promise.all(fleet.lab.hosts.map(snapshot));
       const done = await fleet.cli([...args, '-y']);
       expect([done.exitCode, done.stderr]).toEqual([1, expect.stringMatching(pattern)]);
-      expect(done.stderr.trim().split('\n')).toHaveLength(1);
+      expect(done.stderr).toMatch(/^error: .* \[\w+\]\n {2}.+\n$/);
       expect(await Promise.all(fleet.lab.hosts.map(snapshot))).toEqual(before);
     },
   );

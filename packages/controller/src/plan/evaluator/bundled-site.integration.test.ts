@@ -134,7 +134,7 @@ describe('bundling a site without node_modules', () => {
       const bundled = await bundleSite(site(), given);
       if (!bundled.ok) throw new Error(JSON.stringify(bundled.findings));
       expect(bundled.hints).toMatchObject([
-        { message: expect.stringContaining('--set'), at: { line: 18, column: 53 } },
+        { code: 'no_environment', at: { line: 18, column: 53 } },
       ]);
       const evaluations = { find: async () => undefined, keep: () => undefined };
       const evaluator = openEvaluator(await bundled.content(), { root: join(dir, 'bundles'), evaluations });
