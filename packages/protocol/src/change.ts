@@ -38,7 +38,7 @@ export const Warning = z.strictObject({
   sentence: z.string().max(500),
   /** A stable code, which `controller explain` describes. Earlier releases and users' roles may omit it. */
   code: z.string().max(64).optional(),
-  /** What to do, if that is more specific than the code's own hint. */
+  /** A suggested fix that is more specific than the code's own hint. */
   hint: z.string().max(500).optional(),
 });
 export type Warning = z.infer<typeof Warning>;

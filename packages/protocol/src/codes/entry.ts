@@ -1,10 +1,10 @@
-/** What `controller explain` and the reference say about a code. */
+/** The description of a code, for `controller explain` and the reference. */
 export interface CodeEntry {
-  /** What happened and why it matters, in full sentences. */
+  /** The cause and its consequences, in full sentences. */
   readonly meaning: string;
-  /** What to do. It is shown with each diagnostic that has no hint of its own, so it starts in lowercase. */
+  /** The suggested fix. It is shown with each diagnostic that has no hint of its own, so it starts in lowercase. */
   readonly hint: string;
-  /** The page of the manual that says more, without `docs/` and `.md`, such as `how-to/roles/jobs-and-locks#locks`. */
+  /** The page of the manual with details, without `docs/` and `.md`, such as `how-to/roles/jobs-and-locks#locks`. */
   readonly manual?: string;
   /** Set for a note, which needs no decision. Only `--diff` shows it, and it never fails a run. */
   readonly isNote?: true;

@@ -49,8 +49,12 @@ describe('waitUntilHealthy', () => {
       await waitUntilHealthy({ ...own, clusterOf: [first, second] }, probe, reportingTo(reported)),
     ).toBeUndefined();
     expect(reported.map(({ probe, holds, why }) => [probe, holds, why])).toEqual([
-      ['probe', true, 'store@a misses something'],
-      ['clusterProbe', true, 'store@a misses something; store@b: store@b misses something'],
+      ['probe', true, 'store@a misses something [code: role_warning]'],
+      [
+        'clusterProbe',
+        true,
+        'store@a misses something [code: role_warning]\nstore@b: store@b misses something [code: role_warning]',
+      ],
     ]);
   });
 
@@ -58,7 +62,7 @@ describe('waitUntilHealthy', () => {
     const reported: RunEventOf<'probed'>[] = [];
     const probe: Probe = async () => ({ holds: true, why: 'the disk is full' });
     await waitUntilHealthy({ instance: first, own: false, clusterOf: [first, second] }, probe, reportingTo(reported));
-    expect(reported.map(({ why }) => why)).toEqual(['the disk is full']);
+    expect(reported.map(({ why }) => why)).toEqual(['the disk is full [code: role_warning]']);
   });
 
   test('returns the last failure on timeout', async () => {

@@ -54,7 +54,7 @@ async function whyNotDelete(deps: Deps, run: RunState, node: InstanceState): Pro
   }
   const removals = await removalsOf(deps, node, { before, after });
   const deletions = [...deletedBy(removals, 'removal'), ...(await clearedBy(deps, node))];
-  // A role whose apply failed still means to use its paths, and may have begun to.
+  // A role whose apply failed may already be using its paths.
   const inRun = run.instances.onHost(node.host).flatMap(({ instance, formerly }) => [instance, ...formerly]);
   const unfinished = deletions.length === 0 ? [] : await unfinishedCatalogsOn(deps.database, node.host);
   const users = [...after, ...unfinished.filter(({ instance }) => !inRun.includes(instance))];

@@ -53,7 +53,7 @@ const savedRows = defineLookup(
 export const partialWrites = (reader: Reader, site: string, instance?: InstanceId): Promise<readonly PartialWrite[]> =>
   instance === undefined ? selectWrites(reader, site).execute() : writeRows(reader, instance, site);
 
-/** Returns the catalogs that failed runs have begun to apply on a host, in any site. */
+/** Returns the catalogs that failed runs have partly applied on a host, in any site. */
 export async function unfinishedCatalogsOn({ query }: Reader, host: HostName) {
   const rows = await query
     .selectFrom('partial_write')

@@ -4,7 +4,7 @@ import type { CodeTable } from '../entry.ts';
 export const PLAN_WARNINGS = {
   backup_key_unprotected: {
     meaning:
-      "The key to a site's backups exists only on the controller. If the controller is lost, nobody can read those backups.",
+      "The key to a site's backups exists only on the controller. If the controller is lost, those backups cannot be read.",
     hint: "set `recoveryKey` in the site's `backups`",
   },
   backup_may_lack_data: {
@@ -27,7 +27,7 @@ export const PLAN_WARNINGS = {
     hint: 'fix the cause before the next change to this role',
   },
   downtime_allowed: {
-    meaning: 'Rolecall would have refused this change or waited, but `--allow-downtime` tells it to go ahead.',
+    meaning: 'Rolecall would have refused this change or waited, but `--allow-downtime` permits it.',
     hint: 'if the service must stay up, plan again without --allow-downtime',
   },
   hosts_enrolled_again: {
@@ -51,7 +51,7 @@ export const PLAN_WARNINGS = {
   },
   job_of_other_version: {
     meaning:
-      'The data has been through a job, such as a migration, from another version of the site than the one that is applied. Rolecall does not undo jobs.',
+      'The data has been through a job, such as a migration, from another version of the site. Rolecall does not undo jobs.',
     hint: 'check that this version works with its effects',
   },
   job_skipped: {

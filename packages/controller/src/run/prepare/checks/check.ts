@@ -10,7 +10,7 @@ export interface CheckedPlan {
   readonly prepared: Prepared;
   readonly run: RunState;
   readonly created: RunEventOf<'created'>;
-  /** The instances and jobs to check: all of the run's, or those that an apply has only just planned. */
+  /** The instances and jobs to check: all of them, or the deferred ones that an apply has just planned. */
   readonly nodes: readonly InstanceState[];
   /** The uses of `nodes`. */
   readonly uses: readonly UseName[];

@@ -25,7 +25,7 @@ import { uncertainTransactions } from './uncertain-transactions.ts';
 import { unfinishedRestore } from './unfinished-restore.ts';
 import { unverifiedSettings } from './unverified-settings.ts';
 
-/** Everything that starts or extends a run goes through these, in this order. */
+/** Every plan, apply and rollback goes through these checks, in this order. */
 const CHECKS: readonly Check[] = [
   evaluationNotes,
   // The checks below depend on which instances this one finds to disturb a service.

@@ -1,6 +1,6 @@
 import type { Check } from './check.ts';
 
-/** Shows what came up while the site was evaluated. The part that an apply plans late adds only its own warnings. */
+/** Reports the notes from evaluating the site. Deferred uses add only their own warnings. */
 export const evaluationNotes: Check = {
   report: ({ prepared: { notes }, run, nodes, uses }) =>
     nodes.length === run.instances.size

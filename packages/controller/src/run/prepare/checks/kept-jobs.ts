@@ -3,7 +3,7 @@ import type { KeptJob } from '../../../plan/jobs/kept-jobs.ts';
 import { warned } from '../../../plan/notes.ts';
 import { appliedUses, type Check } from './check.ts';
 
-/** Warns about the jobs whose effects come from another version than the one that is applied. */
+/** Warns about jobs that last ran in another version of the site. */
 export const keptJobs: Check = {
   report: (plan) =>
     appliedUses(plan).flatMap(({ use, jobs }) =>

@@ -4,7 +4,7 @@ import { warned } from '../../../plan/notes.ts';
 import { mismatchFault } from '../../applied/mismatch.ts';
 import type { Check } from './check.ts';
 
-/** Warns about the removals and rollbacks that will fail because the agent has forgotten what it wrote. */
+/** Warns about the removals and rollbacks that will fail because the agent's ledger is out of date. */
 export const staleLedger: Check = {
   report: ({ planning, run, nodes }) =>
     flatMapAsync(nodes, async (node) => {

@@ -848,7 +848,7 @@ export const COMMENTS: Readonly<Record<string, string>> = {
   "Action": "The action on a resource. `run` is for stateless actions such as commands, `keep` leaves an undeclared resource in place, and `restore` reverts to the state before a run.",
   "Warning": "A notice about a resource that needs no change, such as a key that expires soon.",
   "Warning/code": "A stable code, which `controller explain` describes. Earlier releases and users' roles may omit it.",
-  "Warning/hint": "What to do, if that is more specific than the code's own hint.",
+  "Warning/hint": "A suggested fix that is more specific than the code's own hint.",
   "RunWarning": "A warning and the hosts that reported it. It concerns a resource or, if `kind` is `use`, a use whose probes passed.",
   "Change": "A planned or applied change to one resource of a catalog.",
   "Change/index": "The resource's zero-based index in its catalog.",
