@@ -59,7 +59,7 @@ export async function unfinishedCatalogsOn({ query }: Reader, host: HostName) {
     .selectFrom('partial_write')
     .select(['site', 'instance', 'catalog'])
     .distinct()
-    .where('instance', 'like', `%@${host}`)
+    .where('instance', 'like', `%@${host}` as InstanceId)
     .execute();
   return rows.flatMap(({ catalog, ...row }) => (catalog === null ? [] : { ...row, catalog }));
 }
