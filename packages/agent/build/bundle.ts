@@ -11,7 +11,13 @@ import { modulePath } from './module-path.ts';
 import { packagesIn } from './packages-in.ts';
 import { ptyPlugin } from './pty-plugin.ts';
 import { scriptHeaders } from './script-headers.ts';
-import { shortNames, withoutRepeatedDirectives, withShortImports, withShortLabels } from './short-names.ts';
+import {
+  shortNames,
+  withoutRepeatedDirectives,
+  withShortImports,
+  withShortInitializers,
+  withShortLabels,
+} from './short-names.ts';
 import { wsClient } from './ws-client.ts';
 
 /** These would add 13 MB and 95 ms to every agent. It uses generated validators and plain log lines instead. */
@@ -69,7 +75,8 @@ export async function bundleCode(
   const sources = Object.keys(result.metafile.inputs)
     .map((path) => resolve(ROOT, path))
     .sort();
-  const text = withShortImports(withoutRepeatedDirectives(withShortLabels(result.outputFiles[0]?.text ?? '')));
+  const shorteners = [withShortLabels, withoutRepeatedDirectives, withShortImports, withShortInitializers];
+  const text = shorteners.reduce((code, shorten) => shorten(code), result.outputFiles[0]?.text ?? '');
   return { code: Buffer.from(text + (await licencesOf(sources))), sources };
 }
 

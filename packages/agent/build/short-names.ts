@@ -31,3 +31,11 @@ export const withoutRepeatedDirectives = (bundle: string): string =>
 
 /** esbuild gives each module its own variable for a built-in, such as `import_node_fs12`. No stack trace shows them. */
 export const withShortImports = (bundle: string): string => bundle.replaceAll(/\bimport_(?=node_\w)/g, '');
+
+/** Each module calls the initializers of its imports, such as `init_regular_file()`. Stack traces show their labels instead. */
+export function withShortInitializers(bundle: string): string {
+  const declared = new Set(bundle.match(/\binit_\w+(?==__esm\()/g));
+  // No minified name starts like this.
+  const names = new Map([...declared].map((name, index) => [name, `i$$${index.toString(36)}`]));
+  return bundle.replaceAll(/\binit_\w+(?=\(\)|=__esm\()/g, (name) => names.get(name) ?? name);
+}

@@ -1,13 +1,13 @@
 import type { Warning } from './change.ts';
-import type { CodeTable } from './codes/entry.ts';
-import { RESOURCE_WARNINGS } from './codes/warnings/resources.ts';
 import { diagnostic, warningAbout } from './diagnostic.ts';
 
 /** The most warnings that the plan of one instance can carry. */
 export const MAX_WARNINGS = 100;
 
-/** Whether it is a note of the agent or a built-in kind. The other tables are omitted to keep the agent small. */
-export const isNote = ({ code = '' }: Warning): boolean => (RESOURCE_WARNINGS as CodeTable)[code]?.isNote === true;
+/** The notes of the agent and the built-in kinds. Importing their tables would add 13 KB to the agent. */
+export const AGENT_NOTES: readonly string[] = ['compose_container_change', 'compose_container_unmanaged', 'directory_may_stay', 'filesystem_not_grown', 'firewalld_ports_opened', 'guard_may_write', 'kept_until_reboot', 'packages_not_required', 'reboot_reason', 'runs_on_every_apply', 'selinux_disabled'];
+
+export const isNote = ({ code = '' }: Warning): boolean => AGENT_NOTES.includes(code);
 
 /**
  * Truncates a list of warnings to the limit, notes first. If warnings are lost too, the last one reports that. A

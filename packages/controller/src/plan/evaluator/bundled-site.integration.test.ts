@@ -133,9 +133,7 @@ describe('bundling a site without node_modules', () => {
     const textOf = async (given: Record<string, string> | null) => {
       const bundled = await bundleSite(site(), given);
       if (!bundled.ok) throw new Error(JSON.stringify(bundled.findings));
-      expect(bundled.hints).toMatchObject([
-        { code: 'no_environment', at: { line: 18, column: 53 } },
-      ]);
+      expect(bundled.hints).toMatchObject([{ code: 'no_environment', at: { line: 18, column: 53 } }]);
       const evaluations = { find: async () => undefined, keep: () => undefined };
       const evaluator = openEvaluator(await bundled.content(), { root: join(dir, 'bundles'), evaluations });
       try {

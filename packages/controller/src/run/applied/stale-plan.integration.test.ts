@@ -67,5 +67,5 @@ test('a plan warns about parameters of the current version that it omits', async
   await versions.apply(await version(1));
   expect(await logOf(await version(2))).not.toContain('omits parameters');
   expect(await logOf(await version(1, { parameters: undefined }))).not.toContain('omits parameters');
-  expect(await logOf(await version(2, { parameters: { version: '2' } }))).toContain('their defaults apply: extra.');
+  expect(await logOf(await version(2, { parameters: { version: '2' } }))).toContain('their defaults apply: extra"');
 });
