@@ -1,5 +1,5 @@
-import { RESOURCE_WARNINGS } from './codes/warnings/resources.ts';
 import type { Warning } from './change.ts';
+import { RESOURCE_WARNINGS } from './codes/warnings/resources.ts';
 import { AGENT_NOTES, limitWarnings } from './limit-warnings.ts';
 
 const warnings = (count: number) =>

@@ -5,7 +5,19 @@ import { diagnostic, warningAbout } from './diagnostic.ts';
 export const MAX_WARNINGS = 100;
 
 /** The notes of the agent and the built-in kinds. Importing their tables would add 13 KB to the agent. */
-export const AGENT_NOTES: readonly string[] = ['compose_container_change', 'compose_container_unmanaged', 'directory_may_stay', 'filesystem_not_grown', 'firewalld_ports_opened', 'guard_may_write', 'kept_until_reboot', 'packages_not_required', 'reboot_reason', 'runs_on_every_apply', 'selinux_disabled'];
+export const AGENT_NOTES: readonly string[] = [
+  'compose_container_change',
+  'compose_container_unmanaged',
+  'directory_may_stay',
+  'filesystem_not_grown',
+  'firewalld_ports_opened',
+  'guard_may_write',
+  'kept_until_reboot',
+  'packages_not_required',
+  'reboot_reason',
+  'runs_on_every_apply',
+  'selinux_disabled',
+];
 
 export const isNote = ({ code = '' }: Warning): boolean => AGENT_NOTES.includes(code);
 
