@@ -62,10 +62,11 @@ export class Model {
     this.follow?.yieldTo(run);
   }
 
-  /** A runbook runs only if every role on each of its hosts has its release. */
+  /** A runbook runs only if every role on each of its connected hosts has its release. */
   #startRunbook(isScheduled = false): void {
     const { site } = this;
-    const instances = [...site.runbooks, ...site.runbooks.map(({ name }) => site.host(name))];
+    const connected = site.runbooks.filter(({ name }) => !site.host(name).offline);
+    const instances = [...connected, ...connected.map(({ name }) => site.host(name))];
     const [release, ...others] = new Set(
       instances.flatMap(({ current, attempted = current }) => [current?.release, attempted?.release]),
     );

@@ -6,6 +6,7 @@ import { all } from '../testing/controller.ts';
 import { databaseBed, recipe } from '../testing/database-bed.ts';
 import { Versions } from '../testing/versions.ts';
 import { repairHost } from './drift/repair.ts';
+import { runbookVersions } from './prepare/checks/runbook-versions.ts';
 import { appliedSiteForRecipe } from './prepare/recipe-site.ts';
 
 const { bed, site, run } = databaseBed();
@@ -158,11 +159,20 @@ describe('on a partly applied site', () => {
     expect(await versionFor('replace', 'c')).toBe(2);
   });
 
-  test('a host that is down does not block a runbook', async () => {
+  test('a host that is down blocks only a runbook with a step that needs it', async () => {
     await apply(1);
     await apply(2, { limit: 'a,b' });
     await bed.controller.hub.unlink('c' as never);
     expect(await versionFor('runbook')).toBe(2);
+    const created = { site: 'shop', intent: { is: 'recipe', recipe: 'runbook', use: 'app' } };
+    const withStepOn = (host: string) =>
+      runbookVersions.refuse?.({
+        planning: bed.controller.runs.planning,
+        run: { created },
+        created,
+        nodes: [{ job: { hosts: [host] } }],
+      } as never);
+    expect([await withStepOn('a'), await withStepOn('c')]).toMatchObject([[], [{ fault: { code: 'mixed_versions' } }]]);
   });
 
   test('a role that was applied separately does not block a runbook', async () => {

@@ -19,6 +19,7 @@ import { removals } from './removals.ts';
 import { removesMember } from './removes-member.ts';
 import { roleWarnings } from './role-warnings.ts';
 import { rollouts } from './rollouts.ts';
+import { runbookVersions } from './runbook-versions.ts';
 import { splitsCluster } from './splits-cluster.ts';
 import { staleLedger } from './stale-ledger.ts';
 import { uncertainTransactions } from './uncertain-transactions.ts';
@@ -32,6 +33,7 @@ const CHECKS: readonly Check[] = [
   interruptsCluster,
   splitsCluster,
   removesMember,
+  runbookVersions,
   removals,
   olderAgents,
   otherRepository,
