@@ -73,8 +73,8 @@ test('shows the output of a failed step', async () => {
   const { exitCode, stdout } = await fleet.cli(['apply', site.path, '-y']);
   expect({ exitCode, stdout }).toEqual({ exitCode: 4, stdout: expect.stringContaining("cannot access '/nowhere'") });
   // The list may already have an earlier run before this one appears in it.
-  await region(/^Failed/)
-    .getByRole('link', { name: 'apply of shop' })
+  await region('Problems')
+    .getByRole('link', { name: 'the apply of shop failed' })
     .and(page.locator(`[href*="${/^run (\S+) failed/m.exec(stdout)?.[1]}"]`))
     .first()
     .click();
