@@ -32,8 +32,11 @@ test('pools round-trip through the configuration file', () => {
   fc.assert(
     fc.property(fc.array(pool, { minLength: 1, maxLength: 3 }), fc.integer({ min: 1, max: 65_535 }), (pools, port) => {
       const alone = pools.length === 1 && pools[0]?.hosts.length === 1;
-      expect(readPools(file(poolsText(pools, { port } as Params)))).toEqual(
-        pools.map((written) => ({ endpoints: endpointsOf(written, port, alone), setSize: written.setSize })),
+      expect(readPools(file(poolsText(pools, { port, tls: true } as Params)))).toEqual(
+        pools.map((written) => ({
+          endpoints: endpointsOf(written, { port, tls: true }, alone),
+          setSize: written.setSize,
+        })),
       );
     }),
   );
@@ -44,7 +47,7 @@ test('100 hosts with 16 drives each fit in a query result', () => {
   const names = (count: number, name: (index: number) => string) => Array.from({ length: count }, (_, at) => name(at));
   const hosts = names(100, (at) => `minio-${at}.storage.example.com`);
   const pool = { hosts, drives: names(16, (at) => `/srv/minio/${at}`), setSize: 16 };
-  const { content, size } = file(poolsText([pool], { port: 9000 } as Params));
+  const { content, size } = file(poolsText([pool], { port: 9000, tls: true } as Params));
   expect(size).toBeLessThan(160 * 1024);
   expect(readPools(file(content))?.[0]?.endpoints).toHaveLength(1600);
 });

@@ -1,7 +1,8 @@
 import { environmentFile, type Host } from '@rolecall/roles';
 import type { Params } from './params.ts';
 import { CERTIFICATES, MEMBER, POOLS, ROOT_ALIAS, ROOT_PASSWORD, ROOT_USER, SERVER, SHARED } from './paths.ts';
-import { endpointsOf, type Pool, parityOf, poolOf } from './pools.ts';
+import { endpointsOf, type Pool, parityOf, poolOf, urlOf } from './pools.ts';
+import { NO_CERTIFICATES } from './tls.ts';
 
 /**
  * How long a starting member waits for the others before systemd restarts it. `settle` in heal.sh depends on this
@@ -13,17 +14,17 @@ const START_SECONDS = 300;
 export const isAlone = (pools: readonly Pool[]): boolean => pools.length === 1 && pools[0]?.hosts.length === 1;
 
 /** Renders pools.yaml, which lists the drives. `readPools` parses it. */
-export function poolsText(pools: readonly Pool[], { port }: Params): string {
+export function poolsText(pools: readonly Pool[], { port, tls }: Params): string {
   const lists = pools.flatMap((pool) => [
     '  - args:',
-    ...endpointsOf(pool, port, isAlone(pools)).map((endpoint) => `      - "${endpoint}"`),
+    ...endpointsOf(pool, { port, tls }, isAlone(pools)).map((endpoint) => `      - "${endpoint}"`),
     ...(pool.setSize > 1 ? [`    set-drive-count: ${pool.setSize}`] : []),
   ]);
   return [
     '# A pool keeps the drives that it began with, in this order, for good.',
     'version: v2',
     `address: ":${port}"`,
-    `certs-dir: "${CERTIFICATES}"`,
+    `certs-dir: "${tls ? CERTIFICATES : NO_CERTIFICATES}"`,
     'pools:',
     ...lists,
     '',
@@ -118,9 +119,9 @@ WantedBy=multi-user.target
 export const aliasOf = (account: string): string => `user-${account}`;
 
 /** Returns mc's configuration, with an alias for each account on the local server. */
-export function clientKeys({ port, root, users }: Params) {
+export function clientKeys({ port, tls, root, users }: Params) {
   const alias = (accessKey: unknown, secretKey: unknown) => ({
-    url: `https://127.0.0.1:${port}`,
+    url: urlOf('127.0.0.1', { port, tls }),
     accessKey: `${accessKey}`,
     secretKey: `${secretKey}`,
     api: 'S3v4',

@@ -56,6 +56,12 @@ export const params = z.object({
   client: program,
   /** Root credentials. The user name needs at least 3 characters, and the password at least 8. */
   root: z.object({ user: secretParam(), password: secretParam() }),
+  /**
+   * Set to false for clients that only speak plain HTTP. Traffic between the members is then unencrypted too. A change
+   * restarts all members together.
+   * @default true
+   */
+  tls: z.boolean().default(true),
   /** CA that signs the members' certificates. Defaults to the controller's CA. */
   authority: z.object({ certificate: z.union([secretParam(), z.string()]), key: secretParam() }).optional(),
   port: z.int().min(1).max(65_535).default(9000),

@@ -45,13 +45,13 @@ describe('pools', () => {
 
   test('order endpoints so that adjacent drives are on different hosts', () => {
     const [pool] = poolsOf(given(), peers('m-1', 'm-2'));
-    expect(pool && endpointsOf(pool, 9000, false)).toEqual([
+    expect(pool && endpointsOf(pool, { port: 9000, tls: true }, false)).toEqual([
       'https://m-1:9000/var/lib/minio/1',
       'https://m-2:9000/var/lib/minio/1',
       'https://m-1:9000/var/lib/minio/2',
       'https://m-2:9000/var/lib/minio/2',
     ]);
-    expect(pool && endpointsOf({ ...pool, hosts: ['m-1'] }, 9000, true)).toEqual(pool?.drives);
+    expect(pool && endpointsOf({ ...pool, hosts: ['m-1'] }, { port: 9000, tls: true }, true)).toEqual(pool?.drives);
   });
 
   test('use complete sets of at most 16 drives, with equally many from each host', () => {
@@ -61,7 +61,7 @@ describe('pools', () => {
         const names = Array.from({ length: hosts }, (_, index) => `h${String(index).padStart(2, '0')}`);
         const [pool] = poolsOf(given({ drives: drivesOf(drives) }), peers(...names));
         if (pool === undefined) throw new Error('no pool');
-        const all = endpointsOf(pool, 9000, false);
+        const all = endpointsOf(pool, { port: 9000, tls: true }, false);
         expect(all.length % pool.setSize).toBe(0);
         expect(pool.setSize).toBeLessThanOrEqual(16);
         for (let at = 0; at < all.length; at += pool.setSize) {

@@ -1,4 +1,4 @@
-import { type Host, RoleError, refuse } from '@rolecall/roles';
+import { type Host, hostPort, RoleError, refuse } from '@rolecall/roles';
 import type { Params } from './params.ts';
 
 /** A server pool: the drives of hosts that were added together. Neither the drives nor their order can change. */
@@ -101,16 +101,18 @@ export function lowestParity(params: Pick<Params, 'parity' | 'settings'>, pools:
 export const toleratesTwoHosts = (pools: readonly Pool[], parity: number): boolean =>
   pools.every(({ hosts, setSize }) => 2 * Math.ceil(setSize / hosts.length) <= parity);
 
-/** Returns a drive's endpoint. A single host uses plain paths. */
-const endpoint = (host: string, drive: string, port: number, alone: boolean): string =>
-  alone ? drive : `https://${host}:${port}${drive}`;
+type Listener = Pick<Params, 'port' | 'tls'>;
+
+/** Returns the URL of the server at a host name or address. */
+export const urlOf = (host: string, { port, tls }: Listener): string =>
+  `${tls ? 'https' : 'http'}://${hostPort(host, port)}`;
 
 /**
  * Returns a pool's endpoints in MinIO's order. Hosts vary fastest, so the adjacent drives that form a set are on
- * different hosts.
+ * different hosts. A single host uses plain paths.
  */
-export const endpointsOf = ({ hosts, drives }: Pool, port: number, alone: boolean): readonly string[] =>
-  drives.flatMap((drive) => hosts.map((host) => endpoint(host, drive, port, alone)));
+export const endpointsOf = ({ hosts, drives }: Pool, listener: Listener, alone: boolean): readonly string[] =>
+  drives.flatMap((drive) => hosts.map((host) => (alone ? drive : `${urlOf(host, listener)}${drive}`)));
 
 /** Lists a pool's drives in MinIO's order, each with its host, its index on that host, and its erasure set. */
 export const placesOf = ({ hosts, drives, setSize }: Pool): readonly { host: string; drive: number; set: number }[] =>

@@ -61,6 +61,16 @@ describe('minio role', () => {
     expect(() => paramsOf({ settings: { MINIO_A: 'a\nb' } })).toThrow('a setting must be a single line');
   });
 
+  test('uses plain HTTP everywhere with `tls: false`, which is not a frozen setting', () => {
+    const params = paramsOf({ tls: false });
+    const plain = resources('m-1', { params });
+    expect(plain.filter(({ kind }) => kind === 'certificate')).toEqual([]);
+    expect(found(plain, 'file:/etc/minio/pools.yaml')?.content).toMatch(/no-certs.*"http:\/\/m-1:9000\//s);
+    expect(JSON.stringify(found(plain, 'file:/etc/minio/mc/config.json'))).not.toContain('https');
+    expect(call({ call: 'outputs', ...cluster, params, host: 'm-1' })).toMatchObject({ url: 'http://10.0.0.1:9000' });
+    expect(call({ call: 'frozen', ...cluster, params })).toEqual(call({ call: 'frozen', ...cluster }));
+  });
+
   test('turns the update check off', () => {
     expect(found(resources('m-1'), 'file:/etc/minio/shared.env')?.content).toContain('MINIO_UPDATE="off"');
   });

@@ -1,13 +1,10 @@
 import {
   artifact,
   ask,
-  certificate,
   type Declared,
   defineRole,
   directory,
   file,
-  type Host,
-  hostPort,
   hostsEntry,
   link,
   prerequisites,
@@ -34,7 +31,7 @@ import { askSettings } from './inspect-settings.ts';
 import { checkKeyFile, checkSecretKey, recordKeyFile } from './kms-key.ts';
 import { askDeclared, findLeftovers, leftoverWarnings, recordDeclared } from './leftovers.ts';
 import { serverSettings } from './live-settings.ts';
-import { MEMBER_PROGRAM } from './member-program.ts';
+import { memberProgram } from './member-program.ts';
 import { type Params, params } from './params.ts';
 import {
   ACCOUNT,
@@ -52,13 +49,13 @@ import {
   SERVER,
   SHARED,
   STARTED_POOLS,
-  TLS,
 } from './paths.ts';
-import { endpointsOf, lowestParity, parityOf, poolOf, poolsOf } from './pools.ts';
+import { endpointsOf, lowestParity, parityOf, poolOf, poolsOf, urlOf } from './pools.ts';
 import { askWhole, cannot, replace } from './recipes.ts';
 import { protectRootKeys, recordStartedRoot } from './root-keys.ts';
 import { closedConsolePorts, decideSettings, requireSettings, withUpdatesOff } from './settings.ts';
 import { reinstallWarning, takeOver } from './take-over.ts';
+import { plainHttpFiles, tlsFiles } from './tls.ts';
 import { type Decision, decide } from './topology.ts';
 import { trialStart } from './trial.ts';
 import { refuseUnsupported } from './versions.ts';
@@ -82,15 +79,6 @@ const programs = (given: Params, current: boolean): readonly [server: Declared, 
   release(CLIENT, given.client, current),
 ];
 
-function tls(host: Host, { authority, port }: Params): readonly [authority: Declared, ...Declared[]] {
-  const signer = authority === undefined ? ({ from: 'controller' } as const) : { authority };
-  const names = [host.name, host.address, 'localhost', '127.0.0.1'];
-  return [
-    file(TLS.authority, { content: authority?.certificate ?? servicesAuthority }),
-    certificate(TLS.certificate, { keyPath: TLS.key, names, ...signer, group: ACCOUNT, keyMode: 0o640, ports: [port] }),
-  ];
-}
-
 /** Declares mc's configuration directory, including everything that mc would otherwise create itself. */
 function client(given: Params): readonly Declared[] {
   const directories = ['', '/certs', '/certs/CAs', '/share'].map((path) =>
@@ -106,13 +94,13 @@ function client(given: Params): readonly Declared[] {
 
 /**
  * Only a single server undoes a failed restart, because a member that went back alone could not join the others. It
- * must not return to an earlier identity provider or key server, or to a port that mc no longer uses.
+ * must not return to an earlier identity provider or key server, or to a port or scheme that mc no longer uses.
  */
-function undoPolicy({ settings, port }: Params, members: number) {
+function undoPolicy({ settings, port, tls }: Params, members: number) {
   const access = Object.entries(settings).filter(([name]) =>
     /^MINIO_(IDENTITY|POLICY|KMS|ETCD|API_ROOT|CONFIG_ENV)_/.test(name),
   );
-  return members === 1 && { unlessChanged: [`port ${port}`, ...access.flat()] };
+  return members === 1 && { unlessChanged: [`port ${port}`, ...(tls ? [] : ['http']), ...access.flat()] };
 }
 
 /** Runs MinIO, an S3-compatible object store that spreads objects over the drives of several hosts. */
@@ -157,7 +145,7 @@ export const minio = defineRole({
   decide: ({ params, peers, record, answers }): Decision => {
     refuseUnsupported(params, peers.length);
     const pools = poolsOf(params, peers);
-    const desired = pools.map((pool) => ({ ...pool, endpoints: endpointsOf(pool, params.port, isAlone(pools)) }));
+    const desired = pools.map((pool) => ({ ...pool, endpoints: endpointsOf(pool, params, isAlone(pools)) }));
     const adopts = takeOver(peers, answers, pools, params);
     const decision = decide({ record, answers, wanted: { pools: desired } });
     // Check the parity after `decide`, because a changed pool is a more useful error than its reduced redundancy.
@@ -187,8 +175,10 @@ export const minio = defineRole({
   // Stored in the site's record, so that they are enforced even if no member can be queried.
   frozen: ({ params, peers }) => {
     const pools = poolsOf(params, peers);
+    // The scheme may change, so the record always has the same one.
+    const listener = { port: params.port, tls: true };
     const poolSettings = pools.flatMap((pool, index) => [
-      [`drives of pool ${index + 1}`, [...endpointsOf(pool, params.port, isAlone(pools))]] as const,
+      [`drives of pool ${index + 1}`, [...endpointsOf(pool, listener, isAlone(pools))]] as const,
       [`set size of pool ${index + 1}`, pool.setSize] as const,
     ]);
     return { ...Object.fromEntries(poolSettings), parity: parityOf(params, pools) };
@@ -217,7 +207,7 @@ export const minio = defineRole({
     const { params, host, peers, decided } = context;
     const pools = poolsOf(params, peers);
     const [server, ...others] = programs(params, true);
-    const [authority, ...certificates] = tls(host, params);
+    const [authority, ...certificates] = tlsFiles(host, params);
     // The server opens this file with O_NOATIME, which open(2) only allows for its owner.
     const poolsFile = file(POOLS, { content: poolsText(pools, params), owner: ACCOUNT, mode: 0o440 });
     const shared = file(SHARED, { content: sharedText(withUpdatesOff(params, decided), pools) });
@@ -236,11 +226,12 @@ export const minio = defineRole({
       ...[CONFIG_FOLDER, CERTIFICATES, `${CERTIFICATES}/CAs`].map((path) => directory(path)),
       authority,
       ...certificates,
+      ...plainHttpFiles(params),
       ...client(params),
       ...chownAdoptedDrives(host, pools, decided),
       ...drives(host, pools, params),
       directory('/usr/local/lib/rolecall'),
-      file(MEMBER, { content: MEMBER_PROGRAM, mode: 0o755 }),
+      file(MEMBER, { content: memberProgram(params), mode: 0o755 }),
       ...backupTools(context),
       poolsFile,
       file(PEERS, { content: peersText(peers) }),
@@ -281,10 +272,10 @@ export const minio = defineRole({
   outputs: ({ params, host }) => ({
     address: host.address,
     port: params.port,
-    url: `https://${hostPort(host.address, params.port)}`,
+    url: urlOf(host.address, params),
   }),
   clusterOutputs: ({ params, peers }) => ({
-    endpoints: peers.map(({ address }) => `https://${hostPort(address, params.port)}`),
+    endpoints: peers.map(({ address }) => urlOf(address, params)),
     buckets: params.buckets.map(({ name }) => name),
   }),
 });

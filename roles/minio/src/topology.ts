@@ -32,7 +32,7 @@ export interface TopologyParams {
 
 /** Returns the distinct hosts in a list of endpoints. A single host's endpoints have none. */
 const hostsIn = (endpoints: readonly string[]): readonly string[] => [
-  ...new Set(endpoints.flatMap((endpoint) => /^https:\/\/([^:/]+)/.exec(endpoint)?.[1] ?? [])),
+  ...new Set(endpoints.flatMap((endpoint) => /^https?:\/\/([^:/]+)/.exec(endpoint)?.[1] ?? [])),
 ];
 
 /** Rejects changes to existing pools. New pools may only be appended. */
@@ -58,8 +58,10 @@ function checkPools(
   }
 }
 
+const withoutScheme = ({ endpoints }: ConfiguredPool): string => endpoints.join().replace(/https?:/g, '');
+
 const samePool = (left: ConfiguredPool, other: ConfiguredPool): boolean =>
-  left.setSize === other.setSize && left.endpoints.join() === other.endpoints.join();
+  left.setSize === other.setSize && withoutScheme(left) === withoutScheme(other);
 
 /** Returns the deployment on the drives, or null if none has one. @throws RoleError if there are several */
 function deploymentOf({ deployments }: Observed): string | null {

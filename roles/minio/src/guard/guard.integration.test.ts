@@ -13,13 +13,14 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { CLIENT, CONFIG_FOLDER } from '../paths.ts';
-import { GUARD_PROGRAM, layoutText } from './guard.ts';
+import { guardProgram, layoutText } from './guard.ts';
 
 // Runs the guard as m-1, one of three hosts with four drives each and parity 4. A stand-in for mc replies for the peers.
 const DRIVES = ['1', '2', '3', '4'];
 const STARTS = 1;
 const WAITS = 75;
 let dir: string;
+let scheme: string;
 const at = (name: string): string => join(dir, name);
 const environment = () => ({ PATH: `${at('bin')}:${process.env.PATH}`, TMPDIR: dir });
 
@@ -38,22 +39,28 @@ function layout(hosts: readonly string[], setSize = hosts.length * DRIVES.length
   write('etc/erasure-sets', layoutText({ name: 'm-1' }, pools, { settings: {}, allowDataLoss: false }));
 }
 
-beforeEach(() => {
-  dir = mkdtempSync(join(tmpdir(), 'minio-guard-'));
-  layout(['m-1', 'm-2', 'm-3']);
-  write('record', 'member id 5\n');
-  write('etc/mc/config.json', 'https://127.0.0.1:9000');
-  write('etc/mc/certs/CAs/authority.crt', '');
-  write('mc', `#!/bin/sh\ncat "${dir}/$(sed 's|https://\\(.*\\):9000|\\1|' "$2/config.json").$4"`);
-  // Every reading is a minute later, so that the guard does not retry.
-  write('bin/date', `#!/bin/sh\nseq 60 >>${dir}/clock\nwc -l <${dir}/clock`);
-  write('bin/systemctl', `#!/bin/sh\ntouch "${dir}/$1"`);
-  const text = GUARD_PROGRAM.replace('/var/lib/rolecall-guard/minio', at('record'))
+function install(protocol: 'http' | 'https'): void {
+  scheme = protocol;
+  write('etc/mc/config.json', `${scheme}://127.0.0.1:9000`);
+  const text = guardProgram({ tls: scheme === 'https' })
+    .replace('/var/lib/rolecall-guard/minio', at('record'))
     .replace('/usr/local/sbin/rolecall-guard-minio', at('guard'))
     .replace('/run/rolecall-minio-permit', at('permit'))
     .replace(`${CLIENT}/current/mc`, at('mc'))
     .replace(`=${CONFIG_FOLDER}`, `=${at('etc')}`);
   write('guard', text);
+}
+
+beforeEach(() => {
+  dir = mkdtempSync(join(tmpdir(), 'minio-guard-'));
+  layout(['m-1', 'm-2', 'm-3']);
+  write('record', 'member id 5\n');
+  write('etc/mc/certs/CAs/authority.crt', '');
+  write('mc', `#!/bin/sh\ncat "${dir}/$(sed 's|.*://\\(.*\\):9000|\\1|' "$2/config.json").$4"`);
+  // Every reading is a minute later, so that the guard does not retry.
+  write('bin/date', `#!/bin/sh\nseq 60 >>${dir}/clock\nwc -l <${dir}/clock`);
+  write('bin/systemctl', `#!/bin/sh\ntouch "${dir}/$1"`);
+  install('https');
   for (const drive of DRIVES) {
     format(drive);
     write(`${drive}/.rolecall-member`, 'id 5\n');
@@ -91,7 +98,7 @@ function peer(name: string, state: Peer, { self = 'offline', via = name } = {}):
   if (state === 'starting') write(`${name}.ready`, "The cluster 'here' is not ready");
   if (typeof state !== 'number') return;
   const drives = DRIVES.map((drive, index) => ({
-    endpoint: `https://${name}:9000${at(drive)}`,
+    endpoint: `${scheme}://${name}:9000${at(drive)}`,
     healing: index < state || undefined,
     state: 'ok',
   }));
@@ -101,6 +108,17 @@ function peer(name: string, state: Peer, { self = 'offline', via = name } = {}):
   ];
   write(`${via}.--json`, `${JSON.stringify({ info: { deploymentID: 'ours', servers } })}\n`);
 }
+
+test.each([
+  [2, STARTS],
+  [3, WAITS],
+])('counts %i healing drives of a peer over plain HTTP', (healing, status) => {
+  install('http');
+  damage('blank', 2);
+  peer('m-2', healing);
+  peer('m-3', 0);
+  expect(guard('is-member').status).toBe(status);
+});
 
 test('guards the formatted drives, or all of them if none is formatted', () => {
   damage('blank', 3);

@@ -179,6 +179,7 @@ export const subject: Subject = {
     'client/sha256': ONE_BUILD,
     'release/url': DOWNLOAD,
     'client/url': DOWNLOAD,
+    tls: 'These observations need TLS. minio-instances.long.test.ts switches a cluster in both directions.',
     beside: NO_STATE,
     trialStart: NO_STATE,
     allowKeyChange: NO_STATE,

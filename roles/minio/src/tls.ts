@@ -1,0 +1,26 @@
+import { certificate, type Declared, directory, file, type Host, link, servicesAuthority } from '@rolecall/roles';
+import type { Params } from './params.ts';
+import { ACCOUNT, CERTIFICATES, CONFIG_FOLDER, TLS } from './paths.ts';
+
+/** Takes the place of `CERTIFICATES` for `tls: false`. */
+export const NO_CERTIFICATES = `${CONFIG_FOLDER}/no-certs`;
+
+/** Declares the CA that the server trusts, and its own certificate unless `tls` is false. */
+export function tlsFiles(host: Host, params: Params): readonly [authority: Declared, ...Declared[]] {
+  const { tls, authority, port } = params;
+  const trusted = file(TLS.authority, { content: authority?.certificate ?? servicesAuthority });
+  if (!tls) return [trusted];
+  const signer = authority === undefined ? ({ from: 'controller' } as const) : { authority };
+  const names = [host.name, host.address, 'localhost', '127.0.0.1'];
+  return [
+    trusted,
+    certificate(TLS.certificate, { keyPath: TLS.key, names, ...signer, group: ACCOUNT, keyMode: 0o640, ports: [port] }),
+  ];
+}
+
+/**
+ * MinIO uses TLS whenever it finds a certificate, so plain HTTP needs a directory without one. The server still trusts
+ * the same CAs when it connects to key servers and identity providers.
+ */
+export const plainHttpFiles = ({ tls }: Params): readonly Declared[] =>
+  tls ? [] : [directory(NO_CERTIFICATES), link(`${NO_CERTIFICATES}/CAs`, { target: `${CERTIFICATES}/CAs` })];
