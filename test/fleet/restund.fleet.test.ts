@@ -2,10 +2,11 @@ import { nothingDiffersAfterBoot } from './harness/boot.ts';
 import type { ChangedSite } from './harness/changed-site.ts';
 import { applySite } from './harness/commands.ts';
 import { type Fleet, out } from './harness/fleet.ts';
-import { OUTSIDE, type RestundFleet, startRestundFleet } from './harness/restund-fleet.ts';
+import { OUTSIDE, type RestundFleet, SECRET, startRestundFleet } from './harness/restund-fleet.ts';
 import { snapshot } from './harness/snapshot.ts';
+import { loginFor, reaches } from './harness/turn-client.ts';
 
-/** Tests two coturn relays on real hosts, with a client on a third host. */
+/** Tests two relays on real hosts, with a client on a third host. They run coturn, or the restund in RESTUND_IMAGE. */
 let relays: RestundFleet;
 let fleet: Fleet;
 let example: ChangedSite;
@@ -28,10 +29,28 @@ test('a second apply changes nothing', async () => {
   expect(await Promise.all(fleet.lab.hosts.map(snapshot))).toEqual(before);
 }, 200_000);
 
-test('relays clients from another host only with the correct secret', async () => {
+test('refuses a wrong or expired password', async () => {
+  for (const login of [loginFor(relays.server, 'another-one'), loginFor(relays.server, SECRET, -60)])
+    await expect(relays.join('relay-1', login)).rejects.toThrow('refused the client: 401');
+});
+
+test('relays clients from another host over UDP and TCP', async () => {
   expect(await relays.relayed('relay-1')).toBeGreaterThan(0);
-  expect(await relays.relayed('relay-1', { secret: 'another-one' })).toBe(0);
+  expect(await relays.relayed('relay-1', { flags: ['-t'] })).toBeGreaterThan(0);
 }, 100_000);
+
+test('relays between clients of different relays', async () => {
+  const clients = await Promise.all([relays.join('relay-1'), relays.join('relay-2')]);
+  expect(await reaches(...clients)).toBe(true);
+  for (const client of clients) await client.leave();
+});
+
+test('a change to the container does not warn about lost data', async () => {
+  using changed = relays.site(['openFiles: 10_000', 'openFiles: 9_000']);
+  const { stdout, stderr } = await fleet.cli(['plan', changed.path]);
+  expect(stdout).toContain('nofile=9000');
+  expect(stdout + stderr).not.toContain('loses the data');
+});
 
 test('relays to a private address only if the site allows it', async () => {
   const { address } = fleet.host(OUTSIDE);

@@ -3,7 +3,7 @@ import { applySite, succeed } from './harness/commands.ts';
 import { during, type Fleet, out, until } from './harness/fleet.ts';
 import { killBoth } from './harness/kill.ts';
 import { OUTSIDE, RELAYS, type RestundFleet, startRestundFleet } from './harness/restund-fleet.ts';
-import { REFRESHED } from './harness/turn-client.ts';
+import { REFRESHED, reaches } from './harness/turn-client.ts';
 
 /** Tests restarting relays that have active clients. The role's main tests are in restund.fleet.test.ts. */
 let relays: RestundFleet;
@@ -37,7 +37,7 @@ test('a relay drains its calls before restarting while the other waits, despite 
   // Clear the allocations left by turnutils, which take ten minutes to expire.
   for (const relay of RELAYS) await out(fleet.host(relay), 'systemctl', 'restart', 'restund');
   using changed = relays.site(["realm: 'example.com'", "realm: 'example.org'"]);
-  expect((await applySite(fleet, changed.path)).stdout).toContain('file:/etc/restund/turnserver.conf was deferred');
+  expect((await applySite(fleet, changed.path)).stdout).toMatch(/file:\/etc\/restund\/\w+\.conf was deferred/);
   const before = await Promise.all(RELAYS.map(started));
 
   const caller = await relays.join('relay-1');
@@ -47,6 +47,7 @@ test('a relay drains its calls before restarting while the other waits, despite 
   await killBoth(fleet, 'relay-1');
   expect(await caller.refresh()).toBe(REFRESHED);
   const other = await relays.join('relay-2');
+  expect([await reaches(caller, other), await reaches(other, caller)]).toEqual([true, true]);
   await other.leave();
   expect(await Promise.all(RELAYS.map(started))).toEqual(before);
 
@@ -75,7 +76,7 @@ test('cancelling a drain keeps the relay running and accepting new clients', asy
   await caller.leave();
 }, 200_000);
 
-test('coturn serves a new certificate without a restart', async () => {
+test('coturn serves a new certificate at once, and restund after a restart', async () => {
   using site = relays.site([
     "realm: 'example.com'",
     "realm: 'example.com', tls: { certificate: secret('turn/certificate'), key: secret('turn/key') }",
@@ -115,7 +116,9 @@ test('coturn serves a new certificate without a restart', async () => {
   const before = await started('relay-1');
   await certify('two.example.com');
   await applySite(fleet, site.path);
-  await until('the new one is shown', async () => (await servedSubject()).includes('two.example.com'));
   expect(await started('relay-1')).toBe(before);
+  if (relays.server === 'restund') await applySite(fleet, site.path, '--restart', 'restund');
+  await until('the new one is shown', async () => (await servedSubject()).includes('two.example.com'));
+  expect(await relays.relayed('relay-1', { flags: ['-t', '-S', '-p', '5349'] })).toBeGreaterThan(0);
   expect((await applySite(fleet, site.path)).stdout).not.toMatch(/changed=|was deferred/);
 }, 300_000);

@@ -1,13 +1,33 @@
 import { createHash, createHmac, randomBytes } from 'node:crypto';
-import { createSocket } from 'node:dgram';
+import { createSocket, type Socket } from 'node:dgram';
 import { once } from 'node:events';
+
+// Tests bundle this file to run it in a pod, so it imports only from Node.
+
+export type TurnServer = 'restund' | 'coturn';
+
+export interface Login {
+  readonly user: string;
+  readonly password: string;
+}
+
+/** An IPv4 address and a UDP port. */
+export interface Peer {
+  readonly address: string;
+  readonly port: number;
+}
 
 /**
  * A call participant that holds an allocation on a TURN relay until it leaves. Messages follow RFC 8489 and RFC 8656.
  */
 export interface TurnClient {
-  /** The IPv4 address at which peers reach this participant. */
-  readonly relayedAddress: string;
+  /** Where peers reach this participant. */
+  readonly relayed: Peer;
+  /** Allows traffic to and from a peer. */
+  permit(peer: Peer): Promise<void>;
+  send(peer: Peer, text: string): void;
+  /** Returns the next text from a peer, or undefined if none arrives within three seconds. */
+  receive(): Promise<string | undefined>;
   /** Refreshes the allocation, as real clients do periodically. Returns the message type of the reply. */
   refresh(): Promise<number>;
   /** Releases the allocation and closes the socket. */
@@ -16,12 +36,16 @@ export interface TurnClient {
 
 export const REFRESHED = 0x0104;
 const ALLOCATE = 0x0003;
-const ALLOCATED = 0x0103;
 const REFRESH = 0x0004;
+const CREATE_PERMISSION = 0x0008;
+const SEND = 0x0016;
 const COOKIE = 0x2112_a442;
 const USERNAME = 0x0006;
 const INTEGRITY = 0x0008;
+const ERROR_CODE = 0x0009;
 const LIFETIME = 0x000d;
+const PEER_ADDRESS = 0x0012;
+const DATA = 0x0013;
 const REALM = 0x0014;
 const NONCE = 0x0015;
 const RELAYED_ADDRESS = 0x0016;
@@ -62,47 +86,80 @@ function attributesOf(reply: Buffer): ReadonlyMap<number, Buffer> {
   return found;
 }
 
-/**
- * Creates an allocation, with credentials derived from the shared secret. Throws if the relay refuses or does not
- * respond.
- */
-export async function joinCall(address: string, port: number, secret: string): Promise<TurnClient> {
+function peerAttribute({ address, port }: Peer): Attribute {
+  const masked = Buffer.from(address.split('.').map(Number)).readUInt32BE() ^ COOKIE;
+  return [PEER_ADDRESS, Buffer.concat([number32((1 << 16) | (port ^ (COOKIE >>> 16))), number32(masked >>> 0)])];
+}
+
+const readPeer = (masked: Buffer): Peer => ({
+  address: number32((masked.readUInt32BE(4) ^ COOKIE) >>> 0).join('.'),
+  port: masked.readUInt16BE(2) ^ (COOKIE >>> 16),
+});
+
+/** Returns the attributes of a successful reply, and throws for an error. */
+function granted(reply: Buffer): ReadonlyMap<number, Buffer> {
+  const attributes = attributesOf(reply);
+  const code = attributes.get(ERROR_CODE);
+  if (code) throw new Error(`the relay refused the client: ${code.readUInt8(2) * 100 + code.readUInt8(3)}`);
+  return attributes;
+}
+
+const nextMessage = async (socket: Socket): Promise<Buffer> =>
+  (await once(socket, 'message', { signal: AbortSignal.timeout(REPLY_MS) }))[0];
+
+/** Derives a login that expires in `seconds`. restund uses the scheme of Wire's brig, which stock coturn does not know. */
+export function loginFor(server: TurnServer, secret: string, seconds = 3600): Login {
+  const expiry = Math.floor(Date.now() / 1000) + seconds;
+  const user = server === 'restund' ? `d=${expiry}.v=1.k=0.t=s.r=alice` : `${expiry}:alice`;
+  const hash = server === 'restund' ? 'sha512' : 'sha1';
+  return { user, password: createHmac(hash, secret).update(user).digest('base64') };
+}
+
+/** Creates an allocation. Throws if the relay refuses or does not respond. */
+export async function joinCall(address: string, port: number, { user, password }: Login): Promise<TurnClient> {
   const socket = createSocket('udp4');
   socket.connect(port, address);
   await once(socket, 'connect');
-  const exchange = async (request: Buffer): Promise<Buffer> => {
-    const reply = once(socket, 'message', { signal: AbortSignal.timeout(REPLY_MS) });
+  const exchange = (request: Buffer): Promise<Buffer> => {
     socket.send(request);
-    return (await reply)[0];
+    return nextMessage(socket);
   };
   const transport: Attribute = [TRANSPORT, number32(17 << 24)];
   try {
     const challenge = attributesOf(await exchange(message(ALLOCATE, [transport])));
     const realm = challenge.get(REALM) ?? Buffer.alloc(0);
-    const user = `${Math.floor(Date.now() / 1000) + 3600}:alice`;
-    const password = createHmac('sha1', secret).update(user).digest('base64');
     const key = createHash('md5').update(`${user}:${realm}:${password}`).digest();
     const credentials: readonly Attribute[] = [
       [USERNAME, Buffer.from(user)],
       [REALM, realm],
       [NONCE, challenge.get(NONCE) ?? Buffer.alloc(0)],
     ];
-    const reply = await exchange(message(ALLOCATE, [transport, ...credentials], key));
-    const type = reply.readUInt16BE(0);
-    if (type !== ALLOCATED) throw new Error(`the relay refused the client: 0x${type.toString(16)}`);
-    const setLifetime = async (seconds: number) =>
-      (await exchange(message(REFRESH, [[LIFETIME, number32(seconds)], ...credentials], key))).readUInt16BE(0);
-    const masked = attributesOf(reply).get(RELAYED_ADDRESS)?.readUInt32BE(4) ?? COOKIE;
+    const request = (type: number, argument: Attribute) => exchange(message(type, [argument, ...credentials], key));
+    const allocation = granted(await request(ALLOCATE, transport));
     return {
-      relayedAddress: number32((masked ^ COOKIE) >>> 0).join('.'),
-      refresh: () => setLifetime(600),
+      relayed: readPeer(allocation.get(RELAYED_ADDRESS) ?? Buffer.alloc(0)),
+      permit: async (peer) => void granted(await request(CREATE_PERMISSION, peerAttribute(peer))),
+      send: (peer, text) => socket.send(message(SEND, [peerAttribute(peer), [DATA, Buffer.from(text)]])),
+      receive: () =>
+        nextMessage(socket).then(
+          (data) => attributesOf(data).get(DATA)?.toString(),
+          () => undefined,
+        ),
+      refresh: async () => (await request(REFRESH, [LIFETIME, number32(600)])).readUInt16BE(0),
       leave: async () => {
-        await setLifetime(0);
-        socket.close();
+        await request(REFRESH, [LIFETIME, number32(0)]).finally(() => socket.close());
       },
     };
   } catch (error) {
     socket.close();
     throw error;
   }
+}
+
+/** Checks whether a message from one participant reaches another through their relays. */
+export async function reaches(from: TurnClient, to: TurnClient): Promise<boolean> {
+  await from.permit(to.relayed);
+  await to.permit(from.relayed);
+  from.send(to.relayed, 'hello');
+  return (await to.receive()) === 'hello';
 }

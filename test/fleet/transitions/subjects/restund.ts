@@ -2,11 +2,11 @@ import { params } from '../../../../roles/restund/src/params.ts';
 import type { LabHost } from '../../../lab/lab.ts';
 import { siteText } from '../../faults/subject.ts';
 import { addArtifacts, succeed } from '../../harness/commands.ts';
-import { coturn } from '../../harness/coturn.ts';
 import { out } from '../../harness/fleet.ts';
 import { STORAGE } from '../../harness/podman.ts';
+import { relayImage } from '../../harness/relay-image.ts';
 import { addSelfSigned } from '../../harness/self-signed.ts';
-import { joinCall } from '../../harness/turn-client.ts';
+import { joinCall, loginFor } from '../../harness/turn-client.ts';
 import { code, inBatch } from '../params.ts';
 import type { Observation, Server, Subject } from '../subject.ts';
 
@@ -21,6 +21,8 @@ const tls = (port: number, name: string) => ({
   key: secret(`${name}/key`),
 });
 const restarting = inBatch('the relay');
+/** The observations need coturn's console, so RESTUND_IMAGE does not apply. */
+const coturn = () => relayImage('');
 
 const BY_HAND = `apt-get install -y -q podman
 podman load -i /root/coturn.tar
@@ -34,9 +36,9 @@ systemctl start restund`;
 /** Joins and leaves a call. Returns the port and the secret that the relay accepts, and the address that it offers. */
 function call({ address }: LabHost): Promise<Observation> {
   const attempt = async (port: number, shared: string) => {
-    const client = await joinCall(address, port, shared);
+    const client = await joinCall(address, port, loginFor('coturn', shared));
     await client.leave();
-    return { port: `${port}`, shared, advertised: client.relayedAddress };
+    return { port: `${port}`, shared, advertised: client.relayed.address };
   };
   return Promise.any(PORTS.flatMap((port) => Object.values(SECRETS).map((shared) => attempt(port, shared))));
 }
@@ -79,7 +81,7 @@ async function apply({ host, site, controller }: Server): Promise<string> {
   return before === '' || before === (await range()) ? output : output + (await controller('apply', site, '-y'));
 }
 
-const ONE_IMAGE = "The tests have one image, because restund's cannot be built from public sources.";
+const ONE_IMAGE = 'The tests build only one image, of coturn.';
 
 export const subject: Subject = {
   schema: params,
