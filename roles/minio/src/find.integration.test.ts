@@ -57,6 +57,8 @@ describe('unmanaged servers', () => {
     unit('lib/systemd/system/minio.service', '/usr/local/bin/minio server $MINIO_OPTS $MINIO_VOLUMES');
     unit('etc/systemd/system/store.service', '/usr/bin/podman run --name s3 quay.io/minio/minio server /data');
     expect(find()).toEqual({ runs: [], rests: ['minio.service', 'store.service'] });
+    write('etc/systemd/system/store.service.d/rolecall-replaced.conf', '');
+    expect(find()?.rests).toEqual(['minio.service']);
   });
 });
 

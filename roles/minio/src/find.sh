@@ -26,6 +26,7 @@ rest=$(
     grep -lsE '^ExecStart=.*(/minio .*server|(docker|podman) .*minio)' "$folder"/*.service
   done | while read -r file; do
     name=${file##*/}
+    [ ! -e "$units/$name.d/rolecall-replaced.conf" ] || continue
     is_managed_unit "$name" || printf '%s\n' "$run" | grep -q "^runs $name " || echo "rests $name"
   done | sort -u
 )

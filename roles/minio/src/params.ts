@@ -15,6 +15,14 @@ const shortName = z
     'a name must be 3 to 34 characters long and contain only a-z, 0-9 and "-"',
   );
 
+const oldUnit = z
+  .string()
+  .regex(/^\w[\w@.-]*\.service$/, 'expected a unit name like minio-server1.service')
+  .refine(
+    (unit) => unit !== 'minio.service',
+    'the role uses minio.service itself: stop the old one instead of listing it',
+  );
+
 const bucket = z.strictObject({
   name: shortName,
   /** Whether to keep previous versions of objects. Unmanaged if omitted. */
@@ -83,11 +91,17 @@ export const params = z.object({
       z.strictObject({ hosts: z.array(z.string()).min(1), drives: drives.optional(), setSize: setSize.optional() }),
     )
     .default([]),
+  /**
+   * Units of running MinIO servers to take over. The role stops them for good, and serves their drives itself.
+   * @example ['minio-server1.service', 'minio-server2.service']
+   * @default []
+   */
+  replaces: z.array(oldUnit).default([]),
   /** Units of other MinIO servers on these hosts that should be left alone. */
   beside: z.array(z.string()).default([]),
   /**
-   * Allows drives on the system disk, which MinIO otherwise rejects. For testing only, because a full disk takes the
-   * host down.
+   * Allows drives on the system disk, which MinIO otherwise rejects. Avoid it in a new production cluster, because
+   * a full disk takes the host down.
    * @default false
    */
   onSystemDisk: z.boolean().default(false),

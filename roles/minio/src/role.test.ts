@@ -68,7 +68,9 @@ describe('minio role', () => {
     expect(found(plain, 'file:/etc/minio/pools.yaml')?.content).toMatch(/no-certs.*"http:\/\/m-1:9000\//s);
     expect(JSON.stringify(found(plain, 'file:/etc/minio/mc/config.json'))).not.toContain('https');
     expect(call({ call: 'outputs', ...cluster, params, host: 'm-1' })).toMatchObject({ url: 'http://10.0.0.1:9000' });
-    expect(call({ call: 'frozen', ...cluster, params })).toEqual(call({ call: 'frozen', ...cluster }));
+    expect(call({ call: 'frozen', ...cluster, params, host: 'm-1' })).toEqual(
+      call({ call: 'frozen', ...cluster, host: 'm-1' }),
+    );
   });
 
   test('turns the update check off', () => {

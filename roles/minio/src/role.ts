@@ -1,26 +1,22 @@
 import {
-  artifact,
   ask,
-  type Declared,
   defineRole,
   directory,
   file,
   hostsEntry,
-  link,
   prerequisites,
   programText,
   scriptsContext,
   service,
-  servicesAuthority,
   unit,
-  user,
+  valuesByHost,
   withSelinux,
 } from '@rolecall/roles';
 import { accessChecks, askClient } from './access.ts';
 import { isAlive, readPools } from './answers.ts';
 import { backup, backupTools } from './backups/program.ts';
 import { drill, drillParams, restore } from './backups/recipes.ts';
-import { bootText, clientKeys, dnsCacheText, isAlone, peersText, poolsText, sharedText, unitText } from './config.ts';
+import { bootText, dnsCacheText, isAlone, peersText, poolsText, sharedText, unitText } from './config.ts';
 import { askRelease, refuseDowngrade, undatedWarnings } from './downgrade.ts';
 import { askDeployments, chownAdoptedDrives, drives, formatOn, guards } from './drives.ts';
 import { parseDrivePosition, readFound } from './found.ts';
@@ -28,17 +24,16 @@ import { data, driveChecks } from './guard/guard.ts';
 import { askConditions, decideRefills, permitRefill } from './guard/refill.ts';
 import { drainCommands, hasOthers, healedCheck, healTimer } from './healing.ts';
 import { askSettings } from './inspect-settings.ts';
+import { account, askForeignClient, client, clientLink, programs, SERVER_READABLE } from './installation.ts';
 import { checkKeyFile, checkSecretKey, recordKeyFile } from './kms-key.ts';
 import { askDeclared, findLeftovers, leftoverWarnings, recordDeclared } from './leftovers.ts';
 import { serverSettings } from './live-settings.ts';
 import { memberProgram } from './member-program.ts';
+import { askOldReleases, checkOldServers, retireOldServers } from './old-servers.ts';
 import { type Params, params } from './params.ts';
 import {
   ACCOUNT,
   CERTIFICATES,
-  CLIENT,
-  CLIENT_CONFIG,
-  CLIENT_FOLDER,
   CONFIG_FOLDER,
   MEMBER,
   PEERS,
@@ -52,45 +47,18 @@ import {
 } from './paths.ts';
 import { endpointsOf, lowestParity, parityOf, poolOf, poolsOf, urlOf } from './pools.ts';
 import { askWhole, cannot, replace } from './recipes.ts';
+import { findReplaced } from './replacement.ts';
 import { protectRootKeys, recordStartedRoot } from './root-keys.ts';
 import { closedConsolePorts, decideSettings, requireSettings, withUpdatesOff } from './settings.ts';
 import { reinstallWarning, takeOver } from './take-over.ts';
-import { plainHttpFiles, tlsFiles } from './tls.ts';
+import { askScheme, plainHttpFiles, schemeWarnings, tlsFiles } from './tls.ts';
 import { type Decision, decide } from './topology.ts';
 import { trialStart } from './trial.ts';
 import { refuseUnsupported } from './versions.ts';
 
-/** Readable only by the server and root. */
-const SERVER_READABLE = { owner: 'root', group: ACCOUNT, mode: 0o640 } as const;
-const SERVER_READABLE_DIR = { group: ACCOUNT, mode: 0o750 } as const;
 /** Finds servers that this role does not manage. */
 const FIND = programText(new URL('./find.sh', import.meta.url));
 const FIND_MS = 20_000;
-
-const account = (): Declared => user(ACCOUNT, { system: true, home: '/var/lib/minio' });
-
-type Program = Params['release'];
-const release = (path: string, program: Program, current: boolean): Declared =>
-  artifact(path, { ...program, format: 'file', link: current });
-
-/** Declares the server and client binaries. If `current` is set, they replace the ones in use. */
-const programs = (given: Params, current: boolean): readonly [server: Declared, client: Declared] => [
-  release(SERVER, given.release, current),
-  release(CLIENT, given.client, current),
-];
-
-/** Declares mc's configuration directory, including everything that mc would otherwise create itself. */
-function client(given: Params): readonly Declared[] {
-  const directories = ['', '/certs', '/certs/CAs', '/share'].map((path) =>
-    directory(`${CLIENT_FOLDER}${path}`, SERVER_READABLE_DIR),
-  );
-  return [
-    ...directories,
-    file(`${CLIENT_FOLDER}/certs/CAs/authority.crt`, { content: given.authority?.certificate ?? servicesAuthority }),
-    file(CLIENT_CONFIG, { seed: '{}\n', keys: clientKeys(given), format: 'json', ...SERVER_READABLE }),
-    link('/usr/local/bin/mc', { target: `${CLIENT}/current/mc` }),
-  ];
-}
 
 /**
  * Only a single server undoes a failed restart, because a member that went back alone could not join the others. It
@@ -113,7 +81,16 @@ export const minio = defineRole({
     // MinIO allocates 2 GiB at startup.
     memory: '4GiB',
     disk: { path: '/var/lib/minio', size: '10GiB' },
-    listens: [{ name: 's3', port: 9000, param: 'port', unit: 'minio.service', from: ['members'] }],
+    listens: [
+      {
+        name: 's3',
+        port: 9000,
+        param: 'port',
+        unit: 'minio.service',
+        takesOver: ['minio-server1.service'],
+        from: ['members'],
+      },
+    ],
   },
   cluster: {
     apartBy: 'server',
@@ -136,6 +113,9 @@ export const minio = defineRole({
     conditions: askConditions,
     startedPools: () => ask.file(STARTED_POOLS, { parse: ({ content }) => Number(content) || undefined }),
     release: askRelease,
+    oldReleases: askOldReleases,
+    foreignClient: askForeignClient,
+    scheme: askScheme,
     settings: askSettings,
     declared: askDeclared,
     place: (context) => ask.file(formatOn(context), { parse: parseDrivePosition }),
@@ -146,25 +126,30 @@ export const minio = defineRole({
     refuseUnsupported(params, peers.length);
     const pools = poolsOf(params, peers);
     const desired = pools.map((pool) => ({ ...pool, endpoints: endpointsOf(pool, params, isAlone(pools)) }));
+    const isFormed = record?.formed === true;
+    const retires = findReplaced(peers, answers, pools, params, isFormed);
     const adopts = takeOver(peers, answers, pools, params);
     const decision = decide({ record, answers, wanted: { pools: desired } });
     // Check the parity after `decide`, because a changed pool is a more useful error than its reduced redundancy.
     const parity = lowestParity(params, pools);
-    const isFormed = record?.formed === true;
     const refills = decideRefills(answers, pools, { parity, isFormed, allowDataLoss: params.allowDataLoss });
     refuseDowngrade(params, answers.release);
     if (isFormed) requireSettings(answers.settings, answers.pools);
     const settings = decideSettings(params, answers.settings);
     const leftovers = findLeftovers(params, answers.declared);
+    const keepsClient = valuesByHost(answers.foreignClient).map(([host]) => host);
     const warnings = [
       ...(isFormed ? adopts.map(reinstallWarning) : []),
       ...undatedWarnings(params, answers.release),
+      ...schemeWarnings(params, answers.scheme),
       ...settings.warnings,
       ...leftoverWarnings(leftovers),
     ];
     return {
       ...decision,
       ...(adopts.length === 0 ? {} : { adopts }),
+      ...(Object.keys(retires).length === 0 ? {} : { retires }),
+      ...(keepsClient.length > 0 && { keepsClient }),
       ...(Object.keys(refills).length === 0 ? {} : { refills }),
       ...(settings.checksForUpdates && { checksForUpdates: true }),
       ...(settings.unverified.length > 0 && { unverifiedSettings: settings.unverified }),
@@ -183,23 +168,25 @@ export const minio = defineRole({
     ]);
     return { ...Object.fromEntries(poolSettings), parity: parityOf(params, pools) };
   },
-  stage: ({ params, host, peers, record, decided }) => [
-    ...programs(params, false),
-    ...(params.trialStart
-      ? [
-          ...prerequisites(host, 'diffutils'),
-          account(),
-          trialStart(host, poolsOf(params, peers), withUpdatesOff(params, decided)),
-        ]
-      : []),
-    protectRootKeys(
-      params,
-      poolOf(poolsOf(params, peers), host).drives,
-      record?.formed === true && !decided.adopts?.includes(host.name),
-    ),
-    ...checkSecretKey(params),
-    ...permitRefill(host, params, decided),
-  ],
+  stage: ({ params, host, peers, record, decided }) => {
+    const pools = poolsOf(params, peers);
+    const oldUnits = decided.retires?.[host.name];
+    const isMember = record?.formed === true && !decided.adopts?.includes(host.name);
+    return [
+      ...(oldUnits ? [checkOldServers(oldUnits, pools, params)] : []),
+      ...programs(params, false),
+      ...(params.trialStart
+        ? [
+            ...prerequisites(host, 'diffutils'),
+            account(host, decided),
+            trialStart(host, pools, withUpdatesOff(params, decided)),
+          ]
+        : []),
+      ...(oldUnits ? [] : [protectRootKeys(params, poolOf(pools, host).drives, isMember)]),
+      ...checkSecretKey(params),
+      ...permitRefill(host, params, decided),
+    ];
+  },
   drain: (cluster) => (hasOthers(cluster) ? drainCommands(cluster) : []),
   data,
   backup,
@@ -219,7 +206,7 @@ export const minio = defineRole({
       ...withSelinux(host, [scriptsContext()]),
       ...guards(host, pools, params),
       ...checkKeyFile(params),
-      account(),
+      account(host, decided),
       server,
       ...others,
       ...peers.map(({ name, address }) => hostsEntry(name, { address })),
@@ -228,11 +215,13 @@ export const minio = defineRole({
       ...certificates,
       ...plainHttpFiles(params),
       ...client(params),
-      ...chownAdoptedDrives(host, pools, decided),
-      ...drives(host, pools, params),
+      ...clientLink(host, decided),
       directory('/usr/local/lib/rolecall'),
       file(MEMBER, { content: memberProgram(params), mode: 0o755 }),
       ...backupTools(context),
+      ...retireOldServers(host, params, decided),
+      ...chownAdoptedDrives(host, pools, decided),
+      ...drives(host, pools, params),
       poolsFile,
       file(PEERS, { content: peersText(peers) }),
       shared,

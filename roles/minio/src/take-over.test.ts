@@ -3,6 +3,7 @@ import type { DrivePosition, Found } from './found.ts';
 import { params } from './params.ts';
 
 import { poolsOf } from './pools.ts';
+import { findReplaced } from './replacement.ts';
 import { takeOver } from './take-over.ts';
 
 const names = ['m-1', 'm-2', 'm-3'];
@@ -88,5 +89,37 @@ describe('an unmanaged MinIO', () => {
     expect(() => adopt({ found: answersFor(runs('minio.service')) }, { beside: ['minio.service'] })).toThrow(
       'm-1 runs',
     );
+  });
+});
+
+describe('a server in `replaces`', () => {
+  const unit = 'old.service';
+  const running: Found = { runs: [{ unit, drives: ['http://m-{1...3}:9000/srv/{01...02}'] }], rests: [] };
+  const at = (release: string) => ({ oldReleases: answersFor(...names.map(() => ({ [unit]: release }))) });
+  const replace = (before: object, more: object = {}) => {
+    const given = desired({ replaces: [unit], drives: ['/srv/01', '/srv/02'], tls: false, ...more });
+    const answers = {
+      found: answersFor(running, running, running),
+      place: places,
+      ...at('RELEASE.2023-07-07T07-13-57Z'),
+    };
+    return findReplaced(peers, { ...answers, ...before }, poolsOf(given, peers), given, false);
+  };
+
+  test('is stopped where it still runs, so that an interrupted take-over can continue', () => {
+    expect(replace({ found: answersFor(undefined, running, running) })).toEqual({ 'm-2': [unit], 'm-3': [unit] });
+  });
+
+  test.each<[string, object, object, RegExp]>([
+    ['is too old', at('RELEASE.2020-10-28T08-16-50Z'), {}, /First upgrade all old servers to RELEASE.2022-10-24T/],
+    ['has no release', at('DEVELOPMENT.GOGET'), {}, /cannot tell which MinIO release/],
+    ['is newer than the site', at('2025-10-15'), { release: { ...program, version: '2025-01-20' } }, /downgrade/],
+    ['has its drives in another order', {}, { drives: ['/srv/02', '/srv/01'] }, /drives: \['.srv.01', '.srv.02'\]/],
+    ['has another port', {}, { port: 9001 }, /set port: 9000/],
+    ['is stopped', { found: answersFor({ runs: [], rests: [unit] }) }, {}, /start it first/],
+    ['cannot be inspected', { found: { 'm-1': { is: 'unknown' } } }, {}, /needs all hosts online/],
+    ['has no data on one host', { place: answersFor(place(0), place(1)) }, {}, /m-3 has no MinIO data/],
+  ])('is refused if it %s', (_, before, more, message) => {
+    expect(() => replace(before, more)).toThrow(message);
   });
 });

@@ -35,9 +35,11 @@ function checkFound({ name }: Host, { runs, rests }: Found, place: DrivePosition
           'stop it on all of its hosts (systemctl stop minio), and apply',
       );
     }
+    const advice = unit.endsWith('.service')
+      ? `add ${runs.map((run) => `'${run.unit}'`).join(', ')} to \`replaces\` to take it over`
+      : 'mirror its buckets elsewhere (mc mirror) and remove it';
     refuse(
-      `${name} runs another MinIO as ${unit} on ${drives.join(' ')}: mirror its buckets elsewhere (mc mirror) and remove it, ` +
-        `or set beside: ['${unit}'] to keep both`,
+      `${name} runs another MinIO as ${unit} on ${drives.join(' ')}: ${advice}, or set beside: ['${unit}'] to keep both`,
     );
   }
   for (const unit of rests) {
@@ -85,14 +87,14 @@ export function takeOver(
   peers: readonly Host[],
   { found, place, pools: configuredPools }: Before,
   pools: readonly Pool[],
-  { parity, beside }: Params,
+  { parity, beside, replaces }: Params,
 ): readonly string[] {
   for (const host of peers) {
     const known = answerOf(found, host);
     if (known === undefined) continue;
-    const stays = (unit: string): boolean => unit !== UNIT && beside.includes(unit);
-    const runs = known.runs.filter(({ unit }) => !stays(unit));
-    checkFound(host, { runs, rests: known.rests.filter((unit) => !stays(unit)) }, answerOf(place, host));
+    const isListed = (unit: string): boolean => unit !== UNIT && [...beside, ...replaces].includes(unit);
+    const runs = known.runs.filter(({ unit }) => !isListed(unit));
+    checkFound(host, { runs, rests: known.rests.filter((unit) => !isListed(unit)) }, answerOf(place, host));
   }
   const adopts = peers.filter(
     (host) => answerOf(place, host) !== undefined && answerOf(configuredPools, host) === undefined,
@@ -103,7 +105,9 @@ export function takeOver(
     if (!isAlone(pools)) checkPlaces(pool, places);
   }
   // Data without a leftover unit came from this role, so its parity is already the site's.
-  const first = adopts.find((host) => answerOf(found, host)?.rests.includes(UNIT));
+  const hasOldUnit = (known?: Found) =>
+    known?.rests.includes(UNIT) || known?.runs.some(({ unit }) => replaces.includes(unit));
+  const first = adopts.find((host) => hasOldUnit(answerOf(found, host)));
   if (first !== undefined && !isAlone(pools) && parity === undefined) {
     const defaultParity = parityOf({ parity }, pools);
     refuse(

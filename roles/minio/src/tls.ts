@@ -1,6 +1,19 @@
-import { certificate, type Declared, directory, file, type Host, link, servicesAuthority } from '@rolecall/roles';
+import {
+  type Answers,
+  ask,
+  certificate,
+  type Declared,
+  type DiagnosticText,
+  diagnostic,
+  directory,
+  file,
+  type Host,
+  link,
+  servicesAuthority,
+  valuesByHost,
+} from '@rolecall/roles';
 import type { Params } from './params.ts';
-import { ACCOUNT, CERTIFICATES, CONFIG_FOLDER, TLS } from './paths.ts';
+import { ACCOUNT, CERTIFICATES, CONFIG_FOLDER, POOLS, TLS } from './paths.ts';
 
 /** Takes the place of `CERTIFICATES` for `tls: false`. */
 export const NO_CERTIFICATES = `${CONFIG_FOLDER}/no-certs`;
@@ -24,3 +37,15 @@ export function tlsFiles(host: Host, params: Params): readonly [authority: Decla
  */
 export const plainHttpFiles = ({ tls }: Params): readonly Declared[] =>
   tls ? [] : [directory(NO_CERTIFICATES), link(`${NO_CERTIFICATES}/CAs`, { target: `${CERTIFICATES}/CAs` })];
+
+/** Queries a member for the scheme that it is configured with. */
+export const askScheme = () =>
+  ask.file(POOLS, { parse: ({ content }) => (content.includes(NO_CERTIFICATES) ? 'http' : 'https') });
+
+/** The role cannot see whether the clients are ready for another scheme. */
+export function schemeWarnings({ tls }: Params, schemes: Answers<string>): readonly DiagnosticText[] {
+  const [from, to] = tls ? ['http', 'https'] : ['https', 'http'];
+  if (!valuesByHost(schemes).some(([, scheme]) => scheme === from)) return [];
+  const message = `MinIO will switch from ${from} to ${to}, and reject clients that still use ${from}`;
+  return [diagnostic('clients_locked_out', message, `change their URLs with this apply, or set tls: ${!tls}`)];
+}

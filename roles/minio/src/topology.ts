@@ -7,6 +7,10 @@ export interface Decision {
   readonly deployment: string | null;
   /** Hosts whose existing data is adopted. */
   readonly adopts?: readonly string[];
+  /** The units in `replaces` that still run, by host. */
+  readonly retires?: Readonly<Record<string, readonly string[]>>;
+  /** Hosts with an mc of their own in the place of the role's link. */
+  readonly keepsClient?: readonly string[];
   /** Hosts that may start with blank, stale or healing drives, each with the conditions of all its drives. */
   readonly refills?: Readonly<Record<string, readonly string[]>>;
   /** Set if the members run without `MINIO_UPDATE`, and the site does not set it either. */

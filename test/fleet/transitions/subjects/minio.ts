@@ -180,6 +180,7 @@ export const subject: Subject = {
     'release/url': DOWNLOAD,
     'client/url': DOWNLOAD,
     tls: 'These observations need TLS. minio-instances.long.test.ts switches a cluster in both directions.',
+    replaces: 'It has an effect only during a take-over, which minio-instances.long.test.ts covers.',
     beside: NO_STATE,
     trialStart: NO_STATE,
     allowKeyChange: NO_STATE,

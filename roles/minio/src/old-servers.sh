@@ -1,0 +1,76 @@
+#!/bin/sh
+# usage: old-servers TASK UNIT…
+# Handles the servers that the role's own replaces.
+#   check          compares their root account and settings with ROOT_USER, ROOT_PASSWORD and MINIO_… in the environment
+#   retire         stops them for good
+#   are-retired    checks that `retire` has finished
+set -eu
+home=/var/lib/minio
+# Parameters take the place of these settings.
+covered='VOLUMES|OPTS|ADDRESS|CI_CD|BROWSER|UPDATE|(ROOT_USER|ROOT_PASSWORD|ACCESS_KEY|SECRET_KEY)(_OLD|_FILE)?'
+
+process_of() { echo "/proc/$(systemctl show --property MainPID --value "$1")"; }
+drop_in_of() { echo "/etc/systemd/system/$1.d/rolecall-replaced.conf"; }
+
+# usage: credential VARIABLE OLDER_VARIABLE
+credential() {
+  for variable; do
+    path=$(effective "$environment" "${variable}_FILE")
+    if [ -f "$path" ]; then cat "$path"; else effective "$environment" "$variable"; fi
+  done | grep -m 1 . || echo minioadmin
+}
+
+check() {
+  process=$(process_of "$1")
+  [ -d "$process" ] || die "$1 has stopped since the plan. Start it, and apply again."
+  [ -e "$(readlink "$process/exe")" ] ||
+    die "$1 still runs a binary that has been replaced, so its release is unknown. Restart the old servers, and apply again."
+  environment=$(tr '\0' '\n' <"$process/environ")
+  # Access keys belong to root's name, and old releases sign them and encrypt all users with its password.
+  [ "$(credential MINIO_ROOT_USER MINIO_ACCESS_KEY)" = "$ROOT_USER" ] ||
+    die "root.user differs from MINIO_ROOT_USER of $1. Set its secret to that value, and apply again."
+  [ "$(credential MINIO_ROOT_PASSWORD MINIO_SECRET_KEY)" = "$ROOT_PASSWORD" ] ||
+    die "root.password differs from MINIO_ROOT_PASSWORD of $1. Set its secret to that value, and apply again."
+  lost=
+  for name in $(printf '%s\n' "$environment" | grep -oE '^MINIO_\w+' | grep -vxE "MINIO_($covered)"); do
+    [ "$(printf '%s\n' "$environment" | last_value "$name")" = "$(env | last_value "$name")" ] || lost="$lost $name"
+  done
+  [ -z "$lost" ] || die "$1 has settings that the site lacks or changes:$lost. Copy them to \`settings\`, and apply again."
+}
+
+# A second server on the same drives would corrupt them. Unlike a mask, a drop-in survives if a playbook writes the unit
+# again.
+block() {
+  drop_in=$(drop_in_of "$1")
+  mkdir -p "${drop_in%/*}"
+  cat >"$drop_in" <<END
+# minio.service has taken over this server's drives.
+[Unit]
+AssertPathExists=!$drop_in
+
+[Service]
+Restart=no
+TimeoutStopSec=60
+SendSIGKILL=yes
+END
+  "$(command -v gnusync || echo sync)" "$drop_in" "${drop_in%/*}" /etc/systemd/system
+}
+
+retire() {
+  for unit; do block "$unit"; done
+  systemctl daemon-reload
+  systemctl disable --quiet --now "$@"
+  systemctl reset-failed "$@" 2>/dev/null || :
+  usermod --home "$home" minio
+}
+
+is_retired() { [ -e "$(drop_in_of "$1")" ] && [ "$(process_of "$1")" = /proc/0 ]; }
+
+task=$1
+shift
+case $task in
+  check) for unit; do check "$unit"; done ;;
+  retire) retire "$@" ;;
+  are-retired) for unit; do is_retired "$unit"; done ;;
+  *) exit 2 ;;
+esac

@@ -1,0 +1,43 @@
+import { ask, command, type Declared, type Host, programText, shellScript } from '@rolecall/roles';
+import { sharedSettings } from './config.ts';
+import type { Params } from './params.ts';
+import type { Pool } from './pools.ts';
+import type { Decision } from './topology.ts';
+
+const RELEASES = programText(new URL('./old-releases.sh', import.meta.url));
+const PROGRAM = shellScript(new URL('./environment.sh', import.meta.url), new URL('./old-servers.sh', import.meta.url));
+const task = (name: string, units: readonly string[]) => ['sh', '-c', PROGRAM, 'old-servers', name, ...units];
+
+/** Queries a host for the release of each running unit in `replaces`. */
+export const askOldReleases = ({ params }: { readonly params: Params }) =>
+  params.replaces.length === 0
+    ? null
+    : ask.command(['sh', '-c', RELEASES, 'old-releases', ...params.replaces], {
+        reads: 'everything',
+        timeoutMs: 20_000,
+        parse: ({ stdout }): Readonly<Record<string, string>> =>
+          Object.fromEntries([...stdout.matchAll(/^(\S+) (\S+)$/gm)].map((match) => match.slice(1))),
+      });
+
+/** A plan does not know the values of secrets, so this runs while a host is staged, before any server stops. */
+export const checkOldServers = (units: readonly string[], pools: readonly Pool[], params: Params): Declared =>
+  command("compare the old servers' root account and settings with the site", {
+    argv: task('check', units),
+    environment: {
+      ...sharedSettings(params, pools),
+      ROOT_USER: `${params.root.user}`,
+      ROOT_PASSWORD: `${params.root.password}`,
+    },
+    changesNothing: true,
+    onInterrupted: 'rerun',
+  });
+
+/** The outage starts here, so declare slow resources before it. */
+export function retireOldServers(host: Host, { replaces }: Params, { retires }: Decision): readonly Declared[] {
+  if (replaces.length === 0) return [];
+  const name = `stop ${replaces.join(' and ')} for good`;
+  const units = retires?.[host.name];
+  // The command stays declared, or the plan after a take-over would list it as no longer managed.
+  if (units === undefined) return [command(name, { argv: ['true'], creates: '/etc' })];
+  return [command(name, { argv: task('retire', units), unless: task('are-retired', units), mayStop: [...units] })];
+}
