@@ -240,7 +240,10 @@ export const minio = defineRole({
         mayStop: closedConsolePorts(params.settings),
         // MinIO does not notice a file that is replaced by a rename, which is how certificates are renewed.
         reloadOn: certificates,
-        reloadCommand: ['systemctl', 'kill', '--kill-who=main', '--signal=HUP', 'minio.service'],
+        // Removing the certificate reloads too, but the signal would end a server that has none.
+        reloadCommand: params.tls
+          ? ['systemctl', 'kill', '--kill-who=main', '--signal=HUP', 'minio.service']
+          : ['true'],
       }),
       // Comes after the service, which is ready only once every pool is formatted.
       ...(pools.length > 1 ? [file(STARTED_POOLS, { content: `${pools.length}\n` })] : []),
