@@ -46,8 +46,8 @@ test('relays between clients of different relays', async () => {
 });
 
 test('a change to the container does not warn about lost data', async () => {
-  using changed = relays.site(['openFiles: 10_000', 'openFiles: 9_000']);
-  const { stdout, stderr } = await fleet.cli(['plan', changed.path]);
+  using changed = relays.site(["realm: 'example.com'", '...({ openFiles: 9_000 } as object)']);
+  const { stdout, stderr } = await fleet.cli(['plan', changed.path, '--diff']);
   expect(stdout).toContain('nofile=9000');
   expect(stdout + stderr).not.toContain('loses the data');
 });

@@ -11,17 +11,21 @@ import {
 import type { Params } from './params.ts';
 import { USUAL_UID } from './places.ts';
 import { outdatedPorts, type Ports } from './running.ts';
+import { type Existing, refuseMovedPorts } from './take-over.ts';
 
 /** The UID of a host's existing account, and the container engine and ports of its relay. */
 export interface Observed {
   readonly uid: number;
   readonly engine: Params['engine'];
   readonly ports: Ports;
+  readonly existing: Existing;
 }
 
 export interface Decision {
   /** UIDs by host, for hosts that do not use the default. */
   readonly uids: Readonly<Record<string, number>>;
+  /** The hosts whose relay from ansible-restund is being taken over. */
+  readonly takenOver: readonly string[];
   readonly outdated: Ports;
   readonly warnings: readonly DiagnosticText[];
 }
@@ -83,7 +87,14 @@ export function decide({
 }): Decision {
   refuseUnknownHosts(params.addresses, peers, 'addresses');
   refuseEngineChange(answers.engine, params);
+  for (const host of peers) {
+    const existing = answers.existing[host.name];
+    if (existing?.is === 'value') refuseMovedPorts(host, existing.value, params);
+    if (existing?.is === 'unknown' && params.engine === 'docker' && answers.engine[host.name]?.is === 'value')
+      throw new RoleError('bad_site', `could not inspect the relay on ${host.name}: ${existing.reason}`);
+  }
   return {
+    takenOver: valuesByHost(answers.existing).map(([host]) => host),
     uids: Object.fromEntries(valuesByHost(answers.uid).filter(([, uid]) => uid !== USUAL_UID)),
     outdated: outdatedPorts(answers.ports, params),
     warnings: [...portWarnings(params), ...overrideWarnings(params)],

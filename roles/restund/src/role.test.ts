@@ -45,7 +45,7 @@ const decide = (answers: object, more: object = {}) => {
     ...cluster,
     params: params(more),
     decided: {},
-    answers: { uid: all, engine: all, ports: all, ...answers },
+    answers: { uid: all, engine: all, ports: all, existing: all, ...answers },
   } as never);
 };
 
@@ -122,6 +122,27 @@ describe('restund', () => {
     expect(() => decide({}, { addresses: { 'relay-3': { public: '198.51.100.7' } } })).toThrow(
       'has an entry for relay-3',
     );
+  });
+
+  test('takes a relay over only with its addresses and ports, and checks its secret', () => {
+    const stdout = 'range 32768-60999\nudp_listen 10.0.0.1:3478\nturn_public_addr 198.51.100.7\n';
+    const answers = { existing: { 'relay-1': { is: 'value', value: { exitCode: 0, stdout, stderr: '' } } } };
+    const relay = { first: 32_768, last: 60_999 };
+    const addresses = { 'relay-1': { public: '198.51.100.7' } };
+    expect(() => decide(answers, { addresses })).toThrow('set `relay: { first: 32768, last: 60999 }`');
+    expect(() => decide(answers, { relay })).toThrow('to keep turn_public_addr 198.51.100.7');
+    expect(() => decide(answers, { relay, addresses, port: 3500 })).toThrow('to keep udp_listen 10.0.0.1:3478');
+    const decided = decide(answers, { relay, addresses }) as Record<string, unknown>;
+    expect(found(resources({}, decided), 'file')?.validate).toContain('check-secret');
+    expect(found(resources(), 'file')?.validate).toBeUndefined();
+  });
+
+  test("mounts the volumes of restund's image, unless the site does", () => {
+    const volumes = (more: object) => found(resources(more), 'container')?.volumes;
+    const folder = '/etc/restund:/etc/restund:ro';
+    const options = ['--volume=/srv/users:/etc/restund.auth'];
+    expect(volumes({ options })).toEqual([folder, '/dev/null:/etc/restund.conf:ro']);
+    expect(volumes({ server: 'coturn' })).toEqual([folder]);
   });
 
   test('uses the configured drain timeout', () => {

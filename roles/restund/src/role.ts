@@ -37,6 +37,7 @@ import {
 import { cannot, drain, recipes } from './recipes.ts';
 import { RELAY_PROGRAM } from './relay-program.ts';
 import { readPorts } from './running.ts';
+import { askExisting, KEEPS_SECRET } from './take-over.ts';
 
 const CHECK_PEM = ['sh', '-c', programText(new URL('./check-pem.sh', import.meta.url)), 'check-pem', '{}'];
 
@@ -68,6 +69,12 @@ function settings(context: Context): string {
 /** Access is by owner only, because group IDs differ between host and container. */
 const SECRET_FILE = { owner: ACCOUNT, group: 'root', mode: 0o400 } as const;
 
+/** restund's image declares two volumes that the role does not use. Unless they are mounted, plans warn about lost data. */
+const unusedVolumes = ({ options }: Params): readonly string[] =>
+  ['/etc/restund.conf', '/etc/restund.auth']
+    .filter((path) => !options.some((option) => option.includes(path)))
+    .map((path) => `/dev/null:${path}:ro`);
+
 /** Declares the container and its configuration file. Each server has its own file name. */
 function server(context: Context): { readonly config: Declared; readonly run: Declared } {
   const { params, host } = context;
@@ -83,7 +90,7 @@ function server(context: Context): { readonly config: Declared; readonly run: De
     engine,
     network: 'host',
     user: `${uid}:${uid}`,
-    volumes: [`${FOLDER}:${FOLDER}:ro`],
+    volumes: [`${FOLDER}:${FOLDER}:ro`, ...(isCoturn ? [] : unusedVolumes(params))],
     // The unit already sends the output to the journal, so the engine's log would duplicate it.
     options: ['--log-driver=none', ...capabilities, `--ulimit=nofile=${openFiles}:${openFiles}`, ...options],
     // coturn starts even if it cannot read its configuration. Without this flag, it would then be an open relay.
@@ -91,7 +98,8 @@ function server(context: Context): { readonly config: Declared; readonly run: De
     stopSeconds: 3,
   });
   const content = (isCoturn ? coturnConfig : restundConfig)(params, endsOf(host, params));
-  return { config: file(path, { content, ...SECRET_FILE }), run };
+  const check = context.decided.takenOver?.includes(host.name) ? { validate: KEEPS_SECRET } : {};
+  return { config: file(path, { content, ...check, ...SECRET_FILE }), run };
 }
 
 const COPY_SETTINGS = ['/bin/cp', RELAY_SETTINGS, RUNNING_SETTINGS];
@@ -144,6 +152,7 @@ export const restund = defineRole({
     uid: () => ask.command(['id', '-u', ACCOUNT], { parse: readUid }),
     engine: () => ask.file('/etc/systemd/system/restund.service', { parse: readEngine }),
     ports: () => ask.file(RUNNING_SETTINGS, { parse: readPorts }),
+    existing: askExisting,
   },
   decide,
   drain: ({ params }) => [requireTakenOver(), ...drain(params)],
@@ -161,7 +170,8 @@ export const restund = defineRole({
       // Docker is not installed here, because its packages come from several sources that conflict with each other.
       ...(params.engine === 'podman' ? [pkg('podman')] : []),
       user(ACCOUNT, { uid, system: true }),
-      directory(FOLDER),
+      // ansible-restund gives it to the relay's account, but root runs a script that sources a file in it.
+      directory(FOLDER, { owner: 'root' }),
       ...(pem === undefined ? [] : [pem]),
       config,
       recordRunningSettings(),

@@ -1,4 +1,5 @@
 import { join } from 'node:path';
+import type { Suite } from '../../lab/lab.ts';
 import { type ChangedSite, changedSite } from './changed-site.ts';
 import { addArtifacts, succeed } from './commands.ts';
 import { type Fleet, out, startFleet } from './fleet.ts';
@@ -27,10 +28,11 @@ export interface RestundFleet {
 }
 
 /** Starts the fleet for the two-relay example, with the server that `relayImage` selects. */
-export async function startRestundFleet(morePackages: readonly string[] = []): Promise<RestundFleet> {
+export async function startRestundFleet(morePackages: readonly string[] = [], suite?: Suite): Promise<RestundFleet> {
   const { server, path, params } = await relayImage();
   const fleet = await startFleet({
     hosts: [...RELAYS, OUTSIDE],
+    ...(suite && { suite }),
     cachedPackages: ['podman', 'nftables', 'openssl', 'coturn', ...morePackages],
   });
   await addArtifacts(fleet, path);
