@@ -21,7 +21,7 @@ export interface Peer {
  * A call participant that holds an allocation on a TURN relay until it leaves. Messages follow RFC 8489 and RFC 8656.
  */
 export interface TurnClient {
-  /** Where peers reach this participant. */
+  /** The address at which peers reach this participant. */
   readonly relayed: Peer;
   /** Allows traffic to and from a peer. */
   permit(peer: Peer): Promise<void>;
