@@ -14,11 +14,11 @@ export default defineSite({
     minio.on(members, {
       // Use the checksums that `controller artifacts add minio mc` prints.
       release: {
-        version: '2026-02-12',
+        version: '2025-10-15',
         sha256: '0000000000000000000000000000000000000000000000000000000000000000',
       },
       client: {
-        version: '2025-03-13',
+        version: '2025-08-13',
         sha256: '1111111111111111111111111111111111111111111111111111111111111111',
       },
       root: {

@@ -8,7 +8,7 @@ import { etcd } from './recipes/etcd.ts';
 import { helmBuilds } from './recipes/helm.ts';
 import { javaBuilds } from './recipes/java.ts';
 import { kubernetes } from './recipes/kubernetes.ts';
-import { latestMc, mc, minio, rclone } from './recipes/minio.ts';
+import { latestMc, mc, minio, minio2023, minio2025, rclone } from './recipes/minio.ts';
 import { nofile } from './recipes/nofile.ts';
 import { redisBuilds } from './recipes/redis.ts';
 import { temporal } from './recipes/temporal.ts';
@@ -18,6 +18,8 @@ import { waku } from './recipes/waku.ts';
 export const recipes = {
   etcd,
   minio,
+  'minio-2023-08': minio2023,
+  'minio-2025-01': minio2025,
   mc,
   'mc-2025-08': latestMc,
   rclone,

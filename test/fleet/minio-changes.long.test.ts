@@ -8,7 +8,7 @@ import { HOSTS, type MinioFleet, startMinioFleet } from './harness/minio-fleet.t
 type Change = readonly [from: string, to: string];
 const SETTING = "MINIO_API_REQUESTS_MAX: '400'";
 const VALID: Change = [SETTING, "MINIO_API_REQUESTS_MAX: '500'"];
-const version = (date: string): Change => ["version: '2026-02-12'", `version: '${date}'`];
+const version = (date: string): Change => ["version: '2025-10-15'", `version: '${date}'`];
 const NEW_HOSTS = ['m-4', 'm-5', 'm-6'];
 
 let minio: MinioFleet;
@@ -82,7 +82,7 @@ test('a rollback restores a shared setting on all members', async () => {
 
 test('neither an apply nor a rollback downgrades MinIO', async () => {
   const run = await applied(version('2026-02-13'));
-  const message = /cannot downgrade MinIO on m-\d from 2026-02-13 to 2026-02-12/;
+  const message = /cannot downgrade MinIO on m-\d from 2026-02-13 to 2025-10-15/;
   await expectRefused(() => apply([]), message);
   await expectRefused(() => rollback(run), message);
 }, 600_000);

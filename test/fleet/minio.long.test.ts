@@ -165,7 +165,7 @@ test('a new binary is staged on every host and activated on all together, despit
     await addArtifacts(fleet, path);
     const release = [
       ['0'.repeat(64), await checksum(path)],
-      ["version: '2026-02-12'", "version: '2026-02-13'"],
+      ["version: '2025-10-15'", "version: '2026-02-13'"],
     ] as const;
     const { failed, acknowledged } = await withLoad(
       'upgraded/',

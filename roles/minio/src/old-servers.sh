@@ -2,7 +2,7 @@
 # usage: old-servers TASK UNIT…
 # Handles the servers that the role's own replaces.
 #   check          compares their root account and settings with ROOT_USER, ROOT_PASSWORD and MINIO_… in the environment
-#   retire         stops them for good
+#   retire         stops them permanently
 #   are-retired    checks that `retire` has finished
 set -eu
 home=/var/lib/minio

@@ -35,7 +35,7 @@ export const checkOldServers = (units: readonly string[], pools: readonly Pool[]
 /** The outage starts here, so declare slow resources before it. */
 export function retireOldServers(host: Host, { replaces }: Params, { retires }: Decision): readonly Declared[] {
   if (replaces.length === 0) return [];
-  const name = `stop ${replaces.join(' and ')} for good`;
+  const name = `stop ${replaces.join(' and ')} permanently`;
   const units = retires?.[host.name];
   // The command stays declared, or the plan after a take-over would list it as no longer managed.
   if (units === undefined) return [command(name, { argv: ['true'], creates: '/etc' })];

@@ -92,7 +92,7 @@ export const params = z.object({
     )
     .default([]),
   /**
-   * Units of running MinIO servers to take over. The role stops them for good, and serves their drives itself.
+   * Units of running MinIO servers to take over. The role stops them permanently, and serves their drives itself.
    * @example ['minio-server1.service', 'minio-server2.service']
    * @default []
    */

@@ -32,7 +32,7 @@ function expand(argument: string): readonly string[] {
   return numbers.flatMap((number) => expand(`${before}${number.padStart(first.length, '0')}${after}`));
 }
 
-/** A copy of a drive records the same position as the original, so the paths must be those that the server uses. */
+/** A copy of a drive records the same position as the original, so the paths must match the server's. */
 function checkEndpoints(server: string, endpoints: readonly string[], pools: readonly Pool[], params: Params): void {
   if (endpoints.length === 0) refuse(`${server} cannot be replaced, because its command line does not list its drives`);
   const paths = endpoints.map((endpoint) => endpoint.replace(/^https?:\/\/[^/]+|\/$/g, ''));

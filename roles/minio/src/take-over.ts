@@ -39,7 +39,7 @@ function checkFound({ name }: Host, { runs, rests }: Found, place: DrivePosition
       ? `add ${runs.map((run) => `'${run.unit}'`).join(', ')} to \`replaces\` to take it over`
       : 'mirror its buckets elsewhere (mc mirror) and remove it';
     refuse(
-      `${name} runs another MinIO as ${unit} on ${drives.join(' ')}: ${advice}, or set beside: ['${unit}'] to keep both`,
+      `${name} runs another MinIO as ${unit} on ${drives.join(' ')}: ${advice}, or set \`beside: ['${unit}']\` to keep both`,
     );
   }
   for (const unit of rests) {

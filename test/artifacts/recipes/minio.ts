@@ -18,6 +18,24 @@ export const minio: Recipe = {
 /** The MinIO CLI. AGPL-3.0. */
 export const mc: Recipe = { from: 'go', file: 'mc', folder: 'mc', programs: { mc: 'github.com/minio/mc' } };
 
+/** conda-forge's closest release to Wire's 2023-07-07, for take-overs. */
+export const minio2023: Recipe = {
+  from: 'conda',
+  file: 'minio-2023-08-23.tar.gz',
+  packages: ['minio-server=2023.08.23.10.07.06=hbcca054_4'],
+  programs: { minio: 'debe026aa395d23f7157ea056c35d8ddc7bd9c83468facac80dda1347074e015' },
+  top: 'bin',
+};
+
+/** A release that the role supports, as built by conda-forge. */
+export const minio2025: Recipe = {
+  from: 'conda',
+  file: 'minio-2025-01-20.tar.gz',
+  packages: ['minio-server=2025.01.20.14.49.07=hbcca054_1'],
+  programs: { minio: '4796c8444a65301727494bf2be4dadf18edaf5078e6018089bcf42cbbbfce6cf' },
+  top: 'bin',
+};
+
 /** The last release of the MinIO CLI, as built by conda-forge. */
 export const latestMc: Recipe = {
   from: 'conda',

@@ -1,5 +1,6 @@
 import { createHash, createHmac } from 'node:crypto';
-import { Agent, request } from 'node:https';
+import { Agent, request } from 'node:http';
+import { Agent as TlsAgent } from 'node:https';
 import type { Fleet } from './fleet.ts';
 
 /** A client for one bucket that fails over between members, like a real application. */
@@ -31,7 +32,7 @@ const OPERATION_MS = 90_000;
 const RETRYABLE: readonly number[] = [408, 429, 499];
 const PORT = 9000;
 const REGION = 'us-east-1';
-/** S3's marker for a payload that is not covered by the signature. TLS protects its integrity. */
+/** S3's marker for a payload that is not covered by the signature. */
 const UNSIGNED = 'UNSIGNED-PAYLOAD';
 
 /** Reads the root account's credentials from a host. */
@@ -49,8 +50,29 @@ export async function s3Client(
   timeoutMs = OPERATION_MS,
 ): Promise<S3Client> {
   const ca = await fleet.host(hosts[0] ?? '').readFile('/etc/minio/certs/CAs/authority.crt');
-  const agent = new Agent({ keepAlive: true, ca });
   const addresses = hosts.map((name) => fleet.host(name).address);
+  return clientOf(new TlsAgent({ keepAlive: true, ca }), addresses, bucket, account, timeoutMs);
+}
+
+/** Like `s3Client`, but over plain HTTP. */
+export function plainS3Client(
+  fleet: Fleet,
+  hosts: readonly string[],
+  bucket: string,
+  account: Account,
+  timeoutMs = OPERATION_MS,
+): S3Client {
+  const addresses = hosts.map((name) => fleet.host(name).address);
+  return clientOf(new Agent({ keepAlive: true }), addresses, bucket, account, timeoutMs);
+}
+
+function clientOf(
+  agent: Agent,
+  addresses: readonly string[],
+  bucket: string,
+  account: Account,
+  timeoutMs: number,
+): S3Client {
   let next = 0;
   const call = async (method: string, key: string, query = '', body = ''): Promise<Answer> => {
     const deadline = performance.now() + timeoutMs;
@@ -106,6 +128,7 @@ function send(agent: Agent, account: Account, s3Request: S3Request): Promise<Ans
   return new Promise((resolve, reject) => {
     const options = {
       agent,
+      protocol: agent instanceof TlsAgent ? 'https:' : 'http:',
       host,
       port: PORT,
       method,
