@@ -1,9 +1,7 @@
-import type { SiteBackupsInput, SiteInput } from '@rolecall/roles';
-
-type Context = Parameters<SiteInput['use']>[0];
+import type { SiteBackupsInput, SiteContext } from '@rolecall/roles';
 
 /** Backs up every database each night. The storage must be outside the installation, so it cannot be Wire's own MinIO. */
-export const backups = ({ secret }: Context): SiteBackupsInput => ({
+export const backups = ({ secret }: SiteContext): SiteBackupsInput => ({
   repository: {
     type: 's3',
     endpoint: 'https://backups.example.com',

@@ -3,117 +3,123 @@ import { elasticsearch } from '@rolecall/elasticsearch';
 import { etcd } from '@rolecall/etcd';
 import { java } from '@rolecall/java';
 import { minio } from '@rolecall/minio';
-import { redis } from '@rolecall/redis';
-import type { SiteInput, Size, UseOptions, Where } from '@rolecall/roles';
-import { cassandraMigrations } from './migrations.ts';
-import { IMAGES, RELEASES } from './releases.ts';
+import { patroni, postgresql } from '@rolecall/postgresql';
+import type { SiteContext } from '@rolecall/roles';
+import { podAddresses, protect } from './firewalls.ts';
+import { type Layout, SAMPLES } from './layout.ts';
+import { POSTGRESQL, RELEASES } from './releases.ts';
+import { postgresqlPackages } from './roles/postgresql-packages.ts';
 
-/** The hosts for each database. */
-export interface Places {
-  readonly cassandra: Where;
-  readonly elasticsearch: Where;
-  readonly minio: Where;
-  readonly redis: Where;
-  readonly etcd: Where;
-  /** The hosts that run the jobs that need Wire's own tools. */
-  readonly operator: Where;
-}
+type Java = ReturnType<typeof java.on>;
+type Etcd = ReturnType<typeof etcd.on>;
 
-/** Settings that differ between installations. */
-export interface Sort {
-  readonly name: string;
-  /** Replication factor: 3, or 1 on a single host. */
-  readonly copies: 1 | 3;
-  /** Stores MinIO's data on the system disk. Use it only for disposable data. */
-  readonly onSystemDisk: boolean;
-  /** Heap size of each JVM, for JVMs that share a host. Defaults to a share of the host's memory. */
-  readonly heap?: Size;
-  readonly after: NonNullable<UseOptions['after']>;
-}
-
-/** One drive per host, as in Wire's implementation plan. */
-const DRIVES = ['/var/lib/minio'];
-
-/** Sample secrets from wire-server-deploy's example files. They are rejected in production. */
-export const SAMPLES = ['dummykey', 'dummysecret', 'dummyPassword', 'verysecurepassword'];
-
-type Context = Parameters<SiteInput['use']>[0];
-
-/**
- * Sets up all of Wire's data stores in parallel, and initialises them: the Cassandra schemas (in order), the
- * Elasticsearch index and the MinIO buckets. Roles that depend on them also wait for that initialisation.
- */
-export function databases({ secret }: Context, at: Places, { name, copies, onSystemDisk, heap, after }: Sort) {
-  const generated = (of: string) => secret(of, { generate: 32 });
-  const passwords = {
-    cassandra: generated('cassandra/admin'),
-    elasticsearch: generated('elasticsearch/password'),
-    minioUser: secret('minio/access-key', { minLength: 3, samples: SAMPLES }),
-    minio: secret('minio/secret-key', { minLength: 8, samples: SAMPLES }),
-    redis: generated('redis/password'),
-  };
-  const keyspace = { replication: copies };
-  const memory = heap === undefined ? {} : { heap };
-  const jre = java.on(at.cassandra, { version: 11, release: RELEASES.java }, { after });
-  const tables = cassandra.on(at.cassandra, {
-    release: RELEASES.cassandra,
-    java: jre.cluster,
-    cluster: name,
-    rackLabel: 'server',
-    ...memory,
-    password: passwords.cassandra,
-    replication: copies,
-    keyspaces: { gundeck: keyspace, brig: keyspace, galley: keyspace, spar: keyspace },
-  });
-  const migrations = cassandraMigrations.on(at.operator, {
-    ...IMAGES,
-    cassandra: tables.outputs,
-    user: tables.cluster.user,
-    password: passwords.cassandra,
-  });
-  const search = elasticsearch.on(
-    at.elasticsearch,
+function useCassandra(context: SiteContext, layout: Layout, jre: Java) {
+  const { name, hosts, heap } = layout;
+  const replication = Math.min(3, hosts.cassandra.length);
+  const keyspace = { replication };
+  const { outputs } = cassandra.on(
+    hosts.cassandra,
     {
-      server: {
-        product: 'elasticsearch',
-        ...RELEASES.elasticsearch,
-        security: { password: passwords.elasticsearch },
-      },
+      release: RELEASES.cassandra,
+      java: jre.cluster,
       cluster: name,
-      ...memory,
-      // Wire's user search index. `brig-index update-mapping` adds the mappings that a release needs.
-      indices: { directory: { shards: 5, replicas: copies - 1, settings: { refresh_interval: '5s' } } },
+      rackLabel: 'server',
+      ...(heap === undefined ? {} : { heap }),
+      // Wire cannot log in to Cassandra.
+      authenticator: 'AllowAllAuthenticator',
+      authorizer: 'AllowAllAuthorizer',
+      replication,
+      keyspaces: { gundeck: keyspace, brig: keyspace, galley: keyspace, spar: keyspace },
     },
-    { after },
+    { after: [protect(context, layout, 'cassandra')] },
   );
-  const objects = minio.on(
-    at.minio,
+  return { servers: outputs, replication };
+}
+
+/** Declares no index, because Wire defines the analysers for its search only if it creates the index itself. */
+function useElasticsearch(context: SiteContext, layout: Layout, jre: Java) {
+  const { outputs } = elasticsearch.on(
+    layout.hosts.elasticsearch,
+    {
+      server: { product: 'elasticsearch', ...RELEASES.elasticsearch },
+      java: jre.cluster,
+      cluster: layout.name,
+      heap: '1GiB',
+    },
+    { after: [protect(context, layout, 'elasticsearch')] },
+  );
+  return { servers: outputs };
+}
+
+const ASSETS_POLICY = {
+  Statement: [
+    {
+      Effect: 'Allow' as const,
+      Action: ['s3:GetObject', 's3:PutObject', 's3:DeleteObject', 's3:AbortMultipartUpload', 's3:ListBucket'],
+      Resource: ['arn:aws:s3:::assets', 'arn:aws:s3:::assets/*'],
+    },
+  ],
+};
+
+function useMinio(context: SiteContext, layout: Layout) {
+  const { secret } = context;
+  const login = { user: 'cargohold', password: secret('minio/cargohold', { generate: 32 }) };
+  const { outputs } = minio.on(
+    layout.hosts.minio,
     {
       release: RELEASES.minio,
       client: RELEASES.mc,
-      root: { user: passwords.minioUser, password: passwords.minio },
-      drives: DRIVES,
-      onSystemDisk,
-      // Checked on every apply. This replaces the reaper in Wire's charts.
-      buckets: [{ name: 'assets' }, { name: 'public' }],
+      root: {
+        user: secret('minio/access-key', { minLength: 3, samples: SAMPLES }),
+        password: secret('minio/secret-key', { minLength: 8, samples: SAMPLES }),
+      },
+      // Wire's charts can neither give cargohold a CA, nor make the ingress for downloads use TLS.
+      tls: false,
+      // One drive per host, as in Wire's implementation plan.
+      drives: ['/var/lib/minio'],
+      onSystemDisk: layout.onSystemDisk,
+      buckets: [{ name: 'assets' }, { name: 'public', anonymous: 'download' }],
+      policies: { assets: ASSETS_POLICY },
+      users: [{ name: login.user, password: login.password, policies: ['assets'] }],
     },
-    { after },
+    { after: [protect(context, layout, 'minio')] },
   );
-  const cache = redis.on(at.redis, { password: passwords.redis }, { after });
+  return { servers: outputs, login };
+}
+
+function usePostgresql(context: SiteContext, layout: Layout, store: Etcd) {
+  const hosts = layout.hosts.postgresql;
+  const { version, repository } = POSTGRESQL;
+  const after =
+    repository === undefined ? layout.after : [postgresqlPackages.on(hosts, { repository }, { after: layout.after })];
+  const user = 'wire-server';
+  const password = context.secret('postgresql/wire-server', { generate: 32, samples: SAMPLES });
+  const params = {
+    version,
+    databases: { [user]: { password, clients: podAddresses(context, layout) } },
+    // The hosts are shared. Wire's pools take up to 75 connections, and twice as many while its pods are replaced.
+    tune: false,
+    settings: { shared_buffers: '512MB', max_connections: 200 },
+  };
+  const { outputs } =
+    hosts.length === 1
+      ? postgresql.on(hosts, params, { after })
+      : patroni.on(hosts, { ...params, etcd: store.cluster }, { after });
+  return { servers: outputs, user, password };
+}
+
+/** Sets up the databases that run outside Kubernetes. Wire's charts create the tables and the index. */
+export function useDatabases(context: SiteContext, layout: Layout) {
+  const { name, hosts, after } = layout;
+  const javaHosts = [...new Set([...hosts.cassandra, ...hosts.elasticsearch])];
+  const jre = java.on(javaHosts, { version: 11, release: RELEASES.java }, { after });
+  const store = etcd.on(hosts.etcd, { release: RELEASES.etcd, token: name }, { after });
   return {
-    passwords,
-    /** The endpoints of each database. */
-    places: {
-      cassandra: tables.outputs,
-      elasticsearch: search.outputs,
-      minio: objects.outputs,
-      redis: cache.cluster,
-    },
-    cassandra: tables,
-    migrations,
-    elasticsearch: search,
-    minio: objects,
-    etcd: etcd.on(at.etcd, { release: RELEASES.etcd, token: name }, { after }),
+    etcd: store,
+    cassandra: useCassandra(context, layout, jre),
+    elasticsearch: useElasticsearch(context, layout, jre),
+    minio: useMinio(context, layout),
+    postgresql: usePostgresql(context, layout, store),
   };
 }
-export type Databases = ReturnType<typeof databases>;
+export type Databases = ReturnType<typeof useDatabases>;

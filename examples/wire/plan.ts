@@ -1,26 +1,20 @@
 import { base } from '@rolecall/base';
-import { restund } from '@rolecall/restund';
-import { defineSite, type HostInput, label, type Site } from '@rolecall/roles';
-import { sft } from '@rolecall/sft';
+import { defineSite, type HostInput, label, type NameInput, type Site } from '@rolecall/roles';
 import { timeSync } from '@rolecall/time-sync';
 import { backups } from './backups.ts';
-import { kubernetes, RANGES } from './cluster.ts';
-import { databases, SAMPLES } from './databases.ts';
-import { CALLS } from './releases.ts';
-import { adminHost, assetHost } from './roles.ts';
+import { useInfrastructure } from './infrastructure.ts';
+import { type Layout, RANGES, SITE } from './layout.ts';
+import { adminHost, assetHost } from './roles/placeholders.ts';
 import { PRODUCTION, SERVERS } from './sizes.ts';
 
 /** Settings that differ between installations. */
-export interface Installation {
-  readonly name: string;
-  /** The parent domain of the services' DNS names. */
-  readonly domain: string;
-  /** The address that those names resolve to: the load balancer in front of Kubernetes. */
+export interface Installation extends Pick<Layout, 'name' | 'domain' | 'callers' | 'publicAddresses'> {
+  /** The address that the services' names resolve to: the load balancer in front of Wire's ingress. */
   readonly front: string;
+  /** The addresses that `sftd.DOMAIN` resolves to. They must lead to port 443 of the SFT hosts. */
+  readonly sftFront: readonly string[];
   /** Number of call relays, each on a different physical server. */
   readonly relays: 2 | 3;
-  /** Number of concurrent conference call participants. */
-  readonly callers: number;
   /** NTP servers. Leave it empty in an offline installation, and the first Cassandra host serves the time. */
   readonly time: readonly string[];
   /** Admin accounts and their SSH public keys. */
@@ -45,8 +39,26 @@ const hostsOf = (relays: number): Readonly<Record<string, HostInput>> =>
     machine('assets', 'assets', 1),
   ]);
 
+const namesIn = (tier: string, count = 3): string[] => onServers(tier, count).map(([name]) => name);
+
+const placement = (relays: number): Layout['hosts'] => ({
+  cassandra: namesIn('cassandra'),
+  elasticsearch: namesIn('elasticsearch'),
+  minio: namesIn('minio'),
+  // Wire's plan has no machines for PostgreSQL.
+  postgresql: namesIn('elasticsearch'),
+  etcd: namesIn('kubernetes'),
+  controlPlanes: namesIn('kubernetes'),
+  workers: [],
+  restund: namesIn('restund', relays),
+  sft: namesIn('kubernetes'),
+});
+
+const INGRESS_NAMES = ['nginz-https', 'nginz-ssl', 'webapp', 'assets', 'account', 'teams'];
+const resolvesTo = (addresses: readonly string[]): NameInput => ({ addresses, from: ['kubernetes', 'admin-host'] });
+
 /** Packages excluded from unattended upgrades, because databases must be upgraded in their cluster's order. */
-const IN_ORDER = ['redis-', 'openjdk-', 'podman'];
+const IN_ORDER = ['postgresql', 'patroni', 'podman'];
 
 /**
  * Log retention is limited to protect the privacy of Wire's users, and Kubernetes does not run with swap enabled. Both
@@ -55,13 +67,13 @@ const IN_ORDER = ['redis-', 'openjdk-', 'podman'];
 const COMMON = { journal: { keep: '3d' }, swap: 'off' } as const;
 
 /** Defines a Wire installation and its infrastructure as one site: 16 hosts with two relays, or 17 with three. */
-export const wire = ({ name, domain, front, relays, callers, time: servers, admins }: Installation): Site =>
+export const wire = ({ name, domain, front, sftFront, relays, time: servers, admins, ...rest }: Installation): Site =>
   defineSite({
+    ...SITE,
     name,
     mode: 'production',
     sizes: PRODUCTION,
     servers: SERVERS,
-    os: ['ubuntu 24.04', 'ubuntu 26.04', 'debian 12', 'debian 13'],
     clockSpread: '1s',
     network: {
       reserved: RANGES,
@@ -69,50 +81,26 @@ export const wire = ({ name, domain, front, relays, callers, time: servers, admi
       // Reserved for the node-local DNS resolver.
       free: ['169.254.25.10'],
     },
-    names: Object.fromEntries(
-      ['nginz-https', 'nginz-ssl', 'webapp', 'assets', 'account', 'teams', 'sftd'].map((service) => [
-        `${service}.${domain}`,
-        { addresses: [front], from: ['kubernetes', 'admin-host'] },
-      ]),
-    ),
+    names: {
+      ...Object.fromEntries(INGRESS_NAMES.map((service) => [`${service}.${domain}`, resolvesTo([front])])),
+      [`sftd.${domain}`]: resolvesTo(sftFront),
+    },
     certificates: {
       front: {
         chain: 'tls/chain',
         key: 'tls/key',
-        names: [`nginz-https.${domain}`, `webapp.${domain}`, `sftd.${domain}`],
+        names: [...INGRESS_NAMES, 'sftd'].map((service) => `${service}.${domain}`),
       },
     },
     hosts: hostsOf(relays),
     backups,
     use: (context) => {
-      const { secret } = context;
       const all = label('installation', 'wire');
       const time = timeSync.on(all, { servers, source: 'cassandra-1' });
       const common = base.on(all, { ...COMMON, admins, upgrades: { except: IN_ORDER } }, { after: [time] });
       const assets = assetHost.on(['assets'], {}, { after: [common] });
       const after = [assets];
       adminHost.on(['admin'], {}, { after });
-      const kept = databases(
-        context,
-        {
-          cassandra: label('tier', 'cassandra'),
-          elasticsearch: label('tier', 'elasticsearch'),
-          minio: label('tier', 'minio'),
-          redis: label('tier', 'kubernetes'),
-          etcd: label('tier', 'kubernetes'),
-          operator: ['admin'],
-        },
-        { name, copies: 3, onSystemDisk: false, after },
-      );
-      const turn = secret('turn/secret', { minLength: 32, samples: SAMPLES });
-      const relayed = restund.on(label('tier', 'restund'), { ...CALLS.restund, secret: turn }, { after });
-      const conferences = sft.on(
-        label('tier', 'kubernetes'),
-        { ...CALLS.sftd, url: `https://sftd.${domain}/sfts/{host}`, users: callers },
-        { after },
-      );
-      kubernetes(label('tier', 'kubernetes'), kept, { after, calls: [relayed, conferences] });
-      for (const given of ['zauth/private', 'zauth/public', 'tls/chain', 'tls/key', 'smtp/password'])
-        secret(given, { samples: SAMPLES });
+      useInfrastructure(context, { ...rest, name, domain, hosts: placement(relays), onSystemDisk: false, after });
     },
   });

@@ -6,6 +6,7 @@ export default wire({
   name: 'wire',
   domain: 'wire.example.com',
   front: '198.51.100.10',
+  sftFront: ['198.51.100.11'],
   relays: 3,
   callers: 100,
   time: ['ntp1.example.com', 'ntp2.example.com'],

@@ -8,27 +8,28 @@ import type { ServerInput, SizeInput } from '@rolecall/roles';
  */
 export const PRODUCTION: Readonly<Record<string, SizeInput>> = {
   cassandra: { hosts: 3, cpus: 2, memory: '4GB', disk: '80GB', ownDisk: true },
-  // The plan specifies 2 GB, but MinIO releases from 2026 allocate 2 GiB at startup.
+  // The plan specifies 2 GB, but recent versions of MinIO allocate 2 GiB at startup.
   minio: { hosts: 3, cpus: 1, memory: '4GB', disk: '400GB', ownDisk: true, filesystems: ['xfs'] },
   elasticsearch: { hosts: 3, cpus: 1, memory: '2GB', disk: '60GB' },
-  // Includes etcd and Redis, which share these hosts.
+  // The minimum in wire-server-deploy's page about PostgreSQL. Its memory and disk add to Elasticsearch's.
+  patroni: { hosts: 3, cpus: 2, memory: '2GB', disk: '50GB' },
+  // Includes etcd and SFT, which share these hosts.
   kubernetes: { hosts: 3, cpus: 6, memory: '8GB', disk: '40GB' },
   etcd: { hosts: 3, cpus: 0, memory: 0, disk: 0 },
-  redis: { hosts: 3, cpus: 0, memory: 0, disk: 0 },
   sft: { hosts: 3, memory: 0, disk: 0 },
   restund: { hosts: 2, cpus: 1, memory: '2GB', disk: '10GB' },
   'admin-host': { hosts: 1, cpus: 1, memory: '4GB', disk: '40GB' },
   'asset-host': { hosts: 1, cpus: 1, memory: '4GB', disk: '100GB' },
 };
 
-const WITHOUT: ServerInput = { cpus: 12, memory: '20GB', disk: '590GB' };
+const WITHOUT: ServerInput = { cpus: 13, memory: '22GB', disk: '640GB' };
 
 /**
- * Capacity of each physical server, from the same plan, for 100 conference call participants. The first server also
+ * Capacity of each physical server, for these hosts and 100 conference call participants. The first server also
  * runs the admin and asset hosts.
  */
 export const SERVERS: Readonly<Record<string, ServerInput>> = {
-  'server-1': { cpus: 14, memory: '28GB', disk: '730GB' },
+  'server-1': { cpus: 15, memory: '30GB', disk: '780GB' },
   'server-2': WITHOUT,
   'server-3': WITHOUT,
 };
@@ -41,6 +42,7 @@ export const DEMO: Readonly<Record<string, SizeInput>> = {
   elasticsearch: { hosts: 1, cpus: 0, memory: 0, disk: 0 },
   minio: { hosts: 1, cpus: 0, memory: 0, disk: 0 },
   etcd: { hosts: 1, cpus: 0, memory: 0, disk: 0 },
-  redis: { hosts: 1, cpus: 0, memory: 0, disk: 0 },
+  postgresql: { hosts: 1, cpus: 0, memory: 0, disk: 0 },
+  sft: { hosts: 1, memory: 0, disk: 0 },
   restund: { hosts: 1, cpus: 0, memory: 0, disk: 0 },
 };

@@ -14,6 +14,13 @@ export const searchBuilds = {
     '6.8.23',
     'd0499f7103d10c16c4cb575a796a509578053f21130979eda5745968f28b9928',
   ),
+  /** The full open-source distribution, with the analysers and the scripting that Wire needs. */
+  'elasticsearch-oss': {
+    from: 'maven file',
+    file: 'elasticsearch-oss-6.8.23.zip',
+    coordinates: 'org.elasticsearch.distribution.zip:elasticsearch-oss:6.8.23:zip',
+    sha256: '891975e5f0d084868b05e170eefa4fb1af0b8d73a12cae437a4889d23db408f9',
+  },
   'elasticsearch-7': minimalBuild(
     'elasticsearch',
     '7.17.29',

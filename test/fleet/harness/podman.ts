@@ -32,15 +32,14 @@ mkdir -p /srv/registry; cp -r /srv/oci-${as}/blobs /srv/registry
 grep -o '"digest":"sha256:[0-9a-f]*' /srv/oci-${as}/index.json | cut -d: -f2,3 | tr -d '"' >/srv/registry/digest-${as}`;
 
 /**
- * A minimal registry that serves manifests and layers by digest, in the layout of `podman save`. It logs every request,
- * and requests under `/note/` are only logged.
+ * A minimal registry that serves manifests and layers by digest, in the layout of `podman save`. It logs every request.
  */
 const SERVER = `const { createServer } = require('node:http'); const fs = require('node:fs');
 createServer((request, response) => {
   fs.appendFileSync('/srv/registry/asked', request.method + ' ' + request.url + '\\n');
   const [, what, digest] = /\\/(manifests|blobs)\\/sha256:([0-9a-f]{64})(\\?|$)/.exec(request.url) ?? [];
   const path = '/srv/registry/blobs/sha256/' + digest;
-  if (what === undefined) return response.writeHead(/^\\/(v2\\/$|note\\/)/.test(request.url) ? 200 : 404).end();
+  if (what === undefined) return response.writeHead(request.url === '/v2/' ? 200 : 404).end();
   if (!fs.existsSync(path)) return response.writeHead(404).end();
   const type = what === 'manifests' ? 'application/vnd.oci.image.manifest.v1+json' : 'application/octet-stream';
   response.writeHead(200, { 'content-type': type, 'content-length': fs.statSync(path).size });

@@ -6,14 +6,6 @@ import { buildGraph } from './build-graph.ts';
 
 const WIRE = join(import.meta.dirname, '../../../../../examples/wire/production.ts');
 
-interface Job {
-  readonly job: string;
-  readonly after: readonly string[];
-  readonly locks: readonly unknown[];
-  readonly key: string | null;
-  readonly run: readonly { readonly params: { readonly argv: readonly string[] } }[];
-}
-
 /** Returns a use's direct dependencies: its `after` list, and the uses whose outputs it references. */
 const directDependencies = ({ after, params }: SiteDocument['uses'][number]): readonly string[] => [
   ...after.map((name) => name.split('.')[0] ?? ''),
@@ -23,13 +15,12 @@ const directDependencies = ({ after, params }: SiteDocument['uses'][number]): re
 /** Checks the startup order of the Wire example. */
 describe('the graph of the Wire example', () => {
   let uses: readonly string[];
-  let call: ReturnType<typeof evaluate>;
   /** Returns a use's transitive dependencies. */
   let waitsFor: (use: string) => ReadonlySet<string>;
 
   beforeAll(async () => {
     const { default: site } = (await import(WIRE)) as { readonly default: Site };
-    call = evaluate(site);
+    const call = evaluate(site);
     const document = call({ call: 'site' }) as unknown as SiteDocument;
     const graph = buildGraph({
       site: document,
@@ -63,48 +54,22 @@ describe('the graph of the Wire example', () => {
   });
 
   test('the asset host starts before the roles that download from it', () => {
-    for (const use of ['cassandra', 'elasticsearch', 'minio', 'redis', 'etcd', 'restund', 'kubernetes']) {
+    for (const use of ['cassandra', 'elasticsearch', 'minio', 'patroni', 'etcd', 'restund', 'kubernetes']) {
       expect([use, waitsFor(use).has('asset-host')]).toEqual([use, true]);
     }
   });
 
-  test('databases and relays start in parallel, and external-databases waits for all of them', () => {
-    const parallel = ['cassandra', 'elasticsearch', 'minio', 'redis', 'etcd', 'restund'];
-    expect(waitsFor('cassandra').has('java')).toBe(true);
+  test('databases and relays start in parallel', () => {
+    const parallel = ['cassandra', 'elasticsearch', 'minio', 'patroni', 'restund'];
     for (const use of parallel) expect(parallel.filter((other) => waitsFor(use).has(other))).toEqual([]);
-    expect([...parallel, 'kubernetes'].filter((use) => !waitsFor('external-databases').has(use))).toEqual([]);
-    expect(waitsFor('kubernetes').has('etcd')).toBe(true);
   });
 
-  test('schema migrations run in order, under a lock, after Cassandra and before external-databases', () => {
-    expect(waitsFor('cassandra-migrations').has('cassandra')).toBe(true);
-    expect(waitsFor('external-databases').has('cassandra-migrations')).toBe(true);
-    const [image, place] = [`quay.io/wire/x@sha256:${'0'.repeat(64)}`, { address: '192.168.7.11', port: 9042 }];
-    const given = {
-      user: 'admin',
-      password: '\u{E000}secret:cassandra/admin\u{E001}',
-      cassandra: [place, place, place],
-    };
-    const images = { gundeck: image, brig: image, galley: image, spar: image };
-    const jobs = call({
-      call: 'jobs',
-      use: 'cassandra-migrations',
-      params: { ...given, images, version: '5.32.0' },
-      peers: [{ name: 'admin', address: '192.168.7.9', labels: {}, facts: {} }],
-      record: null,
-      decided: {},
-      host: 'admin',
-    }) as unknown as readonly Job[];
-    expect(jobs.map(({ job, after }) => [job, after])).toEqual([
-      ['gundeck', []],
-      ['brig', ['gundeck']],
-      ['galley', ['brig']],
-      ['spar', ['galley']],
-    ]);
-    for (const { locks, key, run } of jobs) {
-      expect([locks, key]).toEqual([[{ of: 'cluster', cluster: 'cassandra', lock: 'schema' }], '5.32.0']);
-      expect(JSON.stringify(run[0]?.params.argv)).not.toContain('secret');
-      expect(run[0]?.params.argv).toEqual(expect.arrayContaining(['--replication-factor', '3']));
-    }
+  test.each(['cassandra', 'elasticsearch', 'minio', 'sft'])('%s starts behind its firewall', (use) => {
+    expect(waitsFor(use)).toContain(`${use}-ports`);
+  });
+
+  test("Wire's charts wait for the cluster, and for the databases' names in it", () => {
+    const before = ['etcd', 'kubernetes', 'cassandra', 'elasticsearch', 'minio', 'external-databases', 'helm'];
+    expect([...waitsFor('helm-releases')]).toEqual(expect.arrayContaining(before));
   });
 });

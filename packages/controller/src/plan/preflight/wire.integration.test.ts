@@ -135,6 +135,10 @@ describe('the Wire example', () => {
 
 describe('invalid sites', () => {
   const host = (site: SiteDocument, name: string) => site.hosts[name as never] as SiteDocument['hosts'][never];
+  const dropHost = (site: SiteDocument, name: string) => {
+    for (const { select } of site.uses)
+      if (select.by === 'name') select.hosts = select.hosts.filter((other) => other !== name);
+  };
 
   test.each<[string, string, (figures: Measured, site: SiteDocument) => void]>([
     [
@@ -181,8 +185,8 @@ describe('invalid sites', () => {
         for (const role of site.roles) if (role.name === 'minio') role.needs.mode = 'demo';
       },
     ],
-    ['an even number of members', 'cluster_size', (_, site) => void delete site.hosts['kubernetes-3' as never]],
-    ['fewer hosts than the sizing table requires', 'too_few', (_, site) => void delete site.hosts['minio-3' as never]],
+    ['an even number of members', 'cluster_size', (_, site) => dropHost(site, 'kubernetes-3')],
+    ['fewer hosts than the sizing table requires', 'too_few', (_, site) => dropHost(site, 'minio-3')],
     [
       'overlapping pod and service ranges',
       'ranges_overlap',
@@ -204,9 +208,15 @@ describe('invalid sites', () => {
       'a heap larger than half of the memory',
       'parameter_too_large',
       (_, site) => {
-        for (const role of site.roles)
-          if (role.name === 'redis') role.needs.memoryFor = { param: 'maxMemory', times: 2 };
-        for (const use of site.uses) if (use.use === 'redis') use.params = { ...use.params, maxMemory: '6GB' };
+        for (const use of site.uses) if (use.use === 'cassandra') use.params = { ...use.params, heap: '3GB' };
+      },
+    ],
+    [
+      'a package older than its role needs',
+      'package_old',
+      (figures, site) => {
+        for (const role of site.roles) if (role.name === 'nginx') role.needs.packages = { nginx: '1.22' };
+        for (const measured of Object.values(figures.hosts)) measured.packages = { nginx: '1.18.0-6ubuntu14' };
       },
     ],
   ])('rejects %s', async (_, code, change) => {

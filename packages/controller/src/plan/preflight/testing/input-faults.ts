@@ -42,18 +42,18 @@ export const inputFaults: readonly PlantedFault[] = [
     fault: 'a secret that nobody has set',
     code: 'secret_missing',
     host: null,
-    what: 'secret zauth/private',
+    what: 'secret s3/secret-key',
     plant: (measured) => {
-      secretOf(measured, 'zauth/private').length = null;
+      secretOf(measured, 's3/secret-key').length = null;
     },
   },
   {
     fault: 'a secret from the example files',
     code: 'secret_sample',
     host: null,
-    what: 'secret smtp/password',
+    what: 'secret minio/secret-key',
     plant: (measured) => {
-      secretOf(measured, 'smtp/password').sample = true;
+      secretOf(measured, 'minio/secret-key').sample = true;
     },
   },
   {

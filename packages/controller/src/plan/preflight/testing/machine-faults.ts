@@ -104,15 +104,6 @@ export const machineFaults: readonly PlantedFault[] = [
     },
   },
   {
-    fault: 'a release whose Redis cannot read what the role writes',
-    code: 'package_old',
-    host: 'kubernetes-2',
-    what: 'package redis-server',
-    plant: (measured) => {
-      hostOf(measured, 'kubernetes-2').packages = { 'redis-server': '5:6.0.16-1ubuntu1' };
-    },
-  },
-  {
     fault: 'a host name that Kubernetes would not take',
     code: 'name_unusable',
     host: 'cassandra-1',

@@ -66,12 +66,12 @@ export const networkFaults: readonly PlantedFault[] = [
     },
   },
   {
-    fault: 'the port of Redis taken by another program',
+    fault: 'the port of etcd taken by another program',
     code: 'port_taken',
     host: 'kubernetes-2',
-    what: 'port 6379/tcp',
+    what: 'port 2379/tcp',
     plant: (measured) => {
-      hostOf(measured, 'kubernetes-2').taken = [{ transport: 'tcp', port: 6379, unit: 'keydb.service' }];
+      hostOf(measured, 'kubernetes-2').taken = [{ transport: 'tcp', port: 2379, unit: 'k3s.service' }];
     },
   },
   {

@@ -1,13 +1,9 @@
 import { kubeObject, type Manifest, object } from '@rolecall/kubernetes-objects';
-import { defineRole, placeholderRole, z } from '@rolecall/roles';
-
-/*
- * Wire-specific roles. The connectivity requirements follow wire-linter's matrix, and the in-cluster names follow the
- * charts of wire-server-deploy 5.32 (2026-06).
- */
+import { defineRole, z } from '@rolecall/roles';
 
 const place = z.object({ address: z.string(), port: z.int() });
 type Place = z.output<typeof place>;
+
 /** Returns a Service without a selector, and an EndpointSlice with its addresses. */
 function external(namespace: string, name: string, places: readonly Place[]): readonly Manifest[] {
   const ports = places.slice(0, 1).map(({ port }) => ({ port }));
@@ -26,8 +22,8 @@ function external(namespace: string, name: string, places: readonly Place[]): re
 }
 
 /**
- * Registers the databases in the cluster under the names that Wire's services expect. Apply it to all Kubernetes hosts,
- * because those services can run on any of them.
+ * Registers the databases in the cluster under the names that Wire's services expect, in place of Wire's
+ * `*-external` charts. Apply it to all control planes, so that preflight checks their connections.
  */
 export const externalDatabases = defineRole({
   name: 'external-databases',
@@ -37,33 +33,20 @@ export const externalDatabases = defineRole({
     cassandra: z.array(place),
     elasticsearch: z.array(place),
     minio: z.array(place),
-    /** The Redis primary. */
-    redis: place,
   }),
   needs: {
     reaches: [
-      { role: 'redis', port: 6379 },
       { role: 'cassandra', port: 'client' },
       { role: 'elasticsearch', port: 'http' },
       { role: 'minio', port: 's3' },
+      { role: 'patroni', port: 'postgresql' },
       { role: 'asset-host', port: 'http' },
     ],
   },
-  resources: ({ params: { namespace, redis, ...many }, host, peers }) =>
+  resources: ({ params: { namespace, ...databases }, host, peers }) =>
     host.name === peers[0]?.name
-      ? Object.entries({ ...many, redis: [redis] })
+      ? Object.entries(databases)
           .flatMap(([name, places]) => external(namespace, `${name}-external`, places))
           .map((one) => kubeObject(one))
       : [],
-});
-
-/** The host that operators work from. */
-export const adminHost = placeholderRole({ name: 'admin-host' });
-
-/** The host that serves downloads in an offline installation. */
-export const assetHost = placeholderRole({
-  name: 'asset-host',
-  needs: {
-    listens: [{ name: 'http', port: 8080, from: ['cassandra', 'elasticsearch', 'minio', 'restund', 'admin-host'] }],
-  },
 });
