@@ -111,7 +111,7 @@ function usePostgresql(context: SiteContext, layout: Layout, store: Etcd) {
 /** Sets up the databases that run outside Kubernetes. Wire's charts create the tables and the index. */
 export function useDatabases(context: SiteContext, layout: Layout) {
   const { name, hosts, after } = layout;
-  const javaHosts = [...new Set([...hosts.cassandra, ...hosts.elasticsearch])];
+  const javaHosts = [...new Set([...hosts.cassandra, ...hosts.elasticsearch, ...(hosts.spares ?? [])])];
   const jre = java.on(javaHosts, { version: 11, release: RELEASES.java }, { after });
   const store = etcd.on(hosts.etcd, { release: RELEASES.etcd, token: name }, { after });
   return {

@@ -19,7 +19,7 @@ export const podAddresses = ({ host }: SiteContext, layout: Layout): Later<strin
 /** Admits only Kubernetes and the service's own hosts. Apply the service after it, so that it is never exposed. */
 export const protect = (context: SiteContext, layout: Layout, service: keyof typeof PORTS) =>
   privatePorts.on(
-    layout.hosts[service],
+    [...new Set([...layout.hosts[service], ...(layout.hosts.spares ?? [])])],
     { ...PORTS[service], clients: podAddresses(context, layout) },
     { as: `${service}-ports`, after: layout.after },
   );

@@ -21,6 +21,8 @@ export interface Layout {
     readonly workers: Hosts;
     readonly restund: Hosts;
     readonly sft: Hosts;
+    /** Hosts for `controller replace`, `move` and `drill`. They get Java, and count as members in every firewall. */
+    readonly spares?: Hosts;
   };
   /** The addresses at which callers reach the restund and SFT hosts, by host name, if those are behind NAT. */
   readonly publicAddresses?: Readonly<Record<string, string>>;

@@ -52,6 +52,7 @@ const placement = (relays: number): Layout['hosts'] => ({
   workers: [],
   restund: namesIn('restund', relays),
   sft: namesIn('kubernetes'),
+  spares: [],
 });
 
 const INGRESS_NAMES = ['nginz-https', 'nginz-ssl', 'webapp', 'assets', 'account', 'teams'];
