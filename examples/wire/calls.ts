@@ -2,7 +2,7 @@ import { nginx } from '@rolecall/nginx';
 import { restund } from '@rolecall/restund';
 import type { Secret, SiteContext } from '@rolecall/roles';
 import { sft } from '@rolecall/sft';
-import { protect } from './firewalls.ts';
+import { protect, SFT_PORT } from './firewalls.ts';
 import { type Layout, SAMPLES } from './layout.ts';
 import { CALLS } from './releases.ts';
 import { nginxCertificate } from './roles/nginx-certificate.ts';
@@ -19,7 +19,9 @@ export function useRelays(context: SiteContext, layout: Layout) {
   const addresses = Object.fromEntries(
     publicAddressesOf(layout, 'restund').map(([name, address]) => [name, { public: address }]),
   );
-  const params = { ...CALLS.restund, secret, addresses };
+  // Callers who cannot send UDP reach a conference through a relay, which blocks private addresses by default.
+  const allow = layout.hosts.sft.map((name) => layout.publicAddresses?.[name] ?? context.host(name).address);
+  const params = { ...CALLS.restund, secret, addresses, allow };
   return { servers: restund.on(layout.hosts.restund, params, { after: layout.after }).outputs, secret };
 }
 
@@ -45,7 +47,7 @@ export function useConferences(context: SiteContext, layout: Layout, tls: Record
   // A call starts on any server, which then tells all participants its own URL.
   const byHost = hosts.map((host) => [
     `/sfts/${host}/`,
-    { proxy: [{ address: context.host(host).address, port: 8585 }], raw: 'rewrite ^/sfts/[^/]+(/.*) $1 break;' },
+    { proxy: [{ address: context.host(host).address, port: SFT_PORT }], raw: 'rewrite ^/sfts/[^/]+(/.*) $1 break;' },
   ]);
   const list = JSON.stringify({ sft_servers_all: hosts.map(urlOf) });
   nginx.on(hosts, {
@@ -53,7 +55,8 @@ export function useConferences(context: SiteContext, layout: Layout, tls: Record
       sft: {
         names: [name],
         tls: nginxCertificate.on(hosts, tls, { after }).cluster,
-        raw: allowOrigin(`https://webapp.${domain}`),
+        // The log would show who joined which call.
+        raw: `access_log off; ${allowOrigin(`https://webapp.${domain}`)}`,
         locations: {
           '/': { raw: 'return 404;' },
           '/sft/': { proxy: servers.outputs },

@@ -32,7 +32,7 @@ export function useCharts({ secret }: SiteContext, hosts: readonly string[], aft
     // The name in Wire's production values.
     fullnameOverride: 'rabbitmq-external',
     auth: { username: login.user, password: login.password },
-    // As in Wire's values, queued messages are lost with the pod. Enable this once the cluster has a storage class.
+    // Queued messages are lost with the pod. Enable this once the cluster has a storage class.
     persistence: { enabled: false },
     ulimitNofiles: '',
   };

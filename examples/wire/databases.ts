@@ -6,7 +6,7 @@ import { minio } from '@rolecall/minio';
 import { patroni, postgresql } from '@rolecall/postgresql';
 import type { SiteContext } from '@rolecall/roles';
 import { podAddresses, protect } from './firewalls.ts';
-import { type Layout, SAMPLES } from './layout.ts';
+import { type Layout, SAMPLES, withSpares } from './layout.ts';
 import { POSTGRESQL, RELEASES } from './releases.ts';
 import { postgresqlPackages } from './roles/postgresql-packages.ts';
 
@@ -91,13 +91,15 @@ function usePostgresql(context: SiteContext, layout: Layout, store: Etcd) {
   const hosts = layout.hosts.postgresql;
   const { version, repository } = POSTGRESQL;
   const after =
-    repository === undefined ? layout.after : [postgresqlPackages.on(hosts, { repository }, { after: layout.after })];
+    repository === undefined
+      ? layout.after
+      : [postgresqlPackages.on(withSpares(layout, hosts), { repository }, { after: layout.after })];
   const user = 'wire-server';
   const password = context.secret('postgresql/wire-server', { generate: 32, samples: SAMPLES });
   const params = {
     version,
     databases: { [user]: { password, clients: podAddresses(context, layout) } },
-    // The hosts are shared. Wire's pools take up to 75 connections, and twice as many while its pods are replaced.
+    // The hosts are shared. Wire's pools can exceed the default of 100 connections during an upgrade.
     tune: false,
     settings: { shared_buffers: '512MB', max_connections: 200 },
   };
@@ -111,7 +113,7 @@ function usePostgresql(context: SiteContext, layout: Layout, store: Etcd) {
 /** Sets up the databases that run outside Kubernetes. Wire's charts create the tables and the index. */
 export function useDatabases(context: SiteContext, layout: Layout) {
   const { name, hosts, after } = layout;
-  const javaHosts = [...new Set([...hosts.cassandra, ...hosts.elasticsearch, ...(hosts.spares ?? [])])];
+  const javaHosts = withSpares(layout, [...hosts.cassandra, ...hosts.elasticsearch]);
   const jre = java.on(javaHosts, { version: 11, release: RELEASES.java }, { after });
   const store = etcd.on(hosts.etcd, { release: RELEASES.etcd, token: name }, { after });
   return {

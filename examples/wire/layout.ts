@@ -21,7 +21,7 @@ export interface Layout {
     readonly workers: Hosts;
     readonly restund: Hosts;
     readonly sft: Hosts;
-    /** Hosts for `controller replace`, `move` and `drill`. They get Java, and count as members in every firewall. */
+    /** Hosts for `controller replace`, `move` and `drill`. They count as members in every firewall. */
     readonly spares?: Hosts;
   };
   /** The addresses at which callers reach the restund and SFT hosts, by host name, if those are behind NAT. */
@@ -37,6 +37,10 @@ export interface Layout {
 }
 
 export const nodesOf = ({ hosts }: Layout): Hosts => [...hosts.controlPlanes, ...hosts.workers];
+
+export const withSpares = ({ hosts: { spares = [] } }: Layout, members: Hosts): Hosts => [
+  ...new Set([...members, ...spares]),
+];
 
 /** The same address ranges that kubespray uses. */
 export const RANGES = { services: '10.233.0.0/18', pods: '10.233.64.0/18' } as const;
