@@ -8,8 +8,7 @@ import type { ServerInput, SizeInput } from '@rolecall/roles';
  */
 export const PRODUCTION: Readonly<Record<string, SizeInput>> = {
   cassandra: { hosts: 3, cpus: 2, memory: '4GB', disk: '80GB', ownDisk: true },
-  // The plan specifies 2 GB, but recent versions of MinIO allocate 2 GiB at startup.
-  minio: { hosts: 3, cpus: 1, memory: '4GB', disk: '400GB', ownDisk: true, filesystems: ['xfs'] },
+  minio: { hosts: 3, cpus: 1, memory: '2GB', disk: '400GB', ownDisk: true, filesystems: ['xfs'] },
   elasticsearch: { hosts: 3, cpus: 1, memory: '2GB', disk: '60GB' },
   // The minimum in wire-server-deploy's page about PostgreSQL. Its memory and disk add to Elasticsearch's.
   patroni: { hosts: 3, cpus: 2, memory: '2GB', disk: '50GB' },
@@ -22,14 +21,14 @@ export const PRODUCTION: Readonly<Record<string, SizeInput>> = {
   'asset-host': { hosts: 1, cpus: 1, memory: '4GB', disk: '100GB' },
 };
 
-const WITHOUT: ServerInput = { cpus: 13, memory: '22GB', disk: '640GB' };
+const WITHOUT: ServerInput = { cpus: 13, memory: '20GB', disk: '640GB' };
 
 /**
  * Capacity of each physical server, for these hosts and 100 conference call participants. The first server also
  * runs the admin and asset hosts.
  */
 export const SERVERS: Readonly<Record<string, ServerInput>> = {
-  'server-1': { cpus: 15, memory: '30GB', disk: '780GB' },
+  'server-1': { cpus: 15, memory: '28GB', disk: '780GB' },
   'server-2': WITHOUT,
   'server-3': WITHOUT,
 };

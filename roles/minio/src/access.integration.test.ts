@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { INSPECT_PROGRAM } from './inspect-settings.ts';
-import { memberProgram } from './member-program.ts';
+import { MEMBER_PROGRAM } from './member-program.ts';
 import { CLIENT, CONFIG_FOLDER } from './paths.ts';
 import { ROOT_KEYS_PROGRAM } from './root-keys.ts';
 
@@ -61,5 +61,5 @@ test('recognises a KMS key that moves into an environment file', () => {
 
 test('a user keeps its policies if a new one cannot be attached', () => {
   const mc = `case "$*" in *' info '*) echo '{"policyName":"readonly"}' ;; *' attach '*) exit 1 ;; *) echo "$*" ;; esac`;
-  expect(run(memberProgram({ tls: true }), mc, ['grant', 'app', 'misspelt'])).toMatchObject({ status: 1, stdout: '' });
+  expect(run(MEMBER_PROGRAM, mc, ['grant', 'app', 'misspelt'])).toMatchObject({ status: 1, stdout: '' });
 });

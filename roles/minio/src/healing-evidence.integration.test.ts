@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, utimesSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { memberProgram } from './member-program.ts';
+import { MEMBER_PROGRAM } from './member-program.ts';
 import { CLIENT, CONFIG_FOLDER, GUARD, HEALED } from './paths.ts';
 
 // Checks that member.sh does not treat a missing or outdated response as success. Only `sleep` advances the clock.
@@ -50,8 +50,7 @@ esac`,
 afterEach(() => rmSync(dir, { recursive: true, force: true }));
 
 function member(...argv: readonly string[]) {
-  const text = memberProgram({ tls: true })
-    .replaceAll(`${CLIENT}/current/mc`, at('mc'))
+  const text = MEMBER_PROGRAM.replaceAll(`${CLIENT}/current/mc`, at('mc'))
     .replaceAll(HEALED, at('healed'))
     .replaceAll(GUARD, at('guard'))
     .replaceAll(CONFIG_FOLDER, at('etc'));

@@ -7,7 +7,7 @@ EMPTY_SHA256=e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855
 
 # Prints how often the members have reconnected to each other, or "unknown". 256 selects the RPC metrics.
 reconnections() {
-  url=$(grep -os 'https://127\.0\.0\.1:[0-9]*' /etc/minio/mc/config.json | head -n 1)
+  url=$(grep -os 'https\?://127\.0\.0\.1:[0-9]*' /etc/minio/mc/config.json | head -n 1)
   reply=
   # In curl's configuration, quotes and backslashes must be escaped.
   [ -z "$url" ] || reply=$(

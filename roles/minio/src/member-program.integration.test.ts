@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { chmodSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { memberProgram } from './member-program.ts';
+import { MEMBER_PROGRAM } from './member-program.ts';
 import { CLIENT, CONFIG_FOLDER, GUARD, HEALED } from './paths.ts';
 
 /** These tests run the script with a stubbed mc and a running MinIO. Only `sleep` advances the clock. */
@@ -39,8 +39,7 @@ esac
 afterEach(() => rmSync(dir, { recursive: true, force: true }));
 
 function member(...args: readonly string[]) {
-  const text = memberProgram({ tls: true })
-    .replaceAll(`${CLIENT}/current/mc`, at('mc'))
+  const text = MEMBER_PROGRAM.replaceAll(`${CLIENT}/current/mc`, at('mc'))
     .replaceAll(HEALED, at('healed'))
     .replaceAll(GUARD, at('guard'))
     .replaceAll(CONFIG_FOLDER, at('etc'));
@@ -67,7 +66,7 @@ const up = (...uptimes: readonly (number | undefined)[]) =>
   );
 
 test('is valid shell syntax', () => {
-  const checked = spawnSync('sh', ['-n'], { input: memberProgram({ tls: true }), encoding: 'utf8' });
+  const checked = spawnSync('sh', ['-n'], { input: MEMBER_PROGRAM, encoding: 'utf8' });
   expect([checked.status, checked.stderr]).toEqual([0, '']);
 });
 
@@ -131,9 +130,7 @@ test("restores the members' names in a rewritten hosts file, and changes nothing
   const hosts = (text: string): string => {
     writeFileSync(at('hosts'), text);
     writeFileSync(at('peers'), '10.0.0.1 m-1\n10.0.0.2 m-2\n');
-    const script = memberProgram({ tls: true })
-      .replaceAll('/etc/hosts', at('hosts'))
-      .replaceAll('/etc/minio/peers', at('peers'));
+    const script = MEMBER_PROGRAM.replaceAll('/etc/hosts', at('hosts')).replaceAll('/etc/minio/peers', at('peers'));
     const { status, stderr } = spawnSync('sh', ['-s', '--', 'names'], { input: script, encoding: 'utf8' });
     expect([status, stderr]).toEqual([0, '']);
     return readFileSync(at('hosts'), 'utf8');

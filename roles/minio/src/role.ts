@@ -28,7 +28,7 @@ import { account, askForeignClient, client, clientLink, programs, SERVER_READABL
 import { checkKeyFile, checkSecretKey, recordKeyFile } from './kms-key.ts';
 import { askDeclared, findLeftovers, leftoverWarnings, recordDeclared } from './leftovers.ts';
 import { serverSettings } from './live-settings.ts';
-import { memberProgram } from './member-program.ts';
+import { MEMBER_PROGRAM } from './member-program.ts';
 import { askOldReleases, checkOldServers, retireOldServers } from './old-servers.ts';
 import { type Params, params } from './params.ts';
 import {
@@ -78,8 +78,7 @@ export const minio = defineRole({
   needs: {
     families: { debian: 'tested', rhel: 'untested' },
     cpus: 1,
-    // MinIO allocates 2 GiB at startup.
-    memory: '4GiB',
+    memory: '2GB',
     disk: { path: '/var/lib/minio', size: '10GiB' },
     listens: [
       {
@@ -217,7 +216,7 @@ export const minio = defineRole({
       ...client(params),
       ...clientLink(host, decided),
       directory('/usr/local/lib/rolecall'),
-      file(MEMBER, { content: memberProgram(params), mode: 0o755 }),
+      file(MEMBER, { content: MEMBER_PROGRAM, mode: 0o755 }),
       ...backupTools(context),
       ...retireOldServers(host, params, decided),
       ...chownAdoptedDrives(host, pools, decided),

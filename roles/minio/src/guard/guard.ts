@@ -17,13 +17,12 @@ import { lowestParity, type Pool, placesOf, poolsOf } from '../pools.ts';
 import type { Decision } from '../topology.ts';
 import { SURVEY } from './refill.ts';
 
-const COUNT = new URL('./count.sh', import.meta.url);
-const MAIN = new URL('./main.sh', import.meta.url);
-const WITH_TLS = shellScript(SURVEY, COUNT, MAIN);
-const WITHOUT_TLS = shellScript(SURVEY, COUNT, new URL('./plain-http.sh', import.meta.url), MAIN);
-
 /** The program that is installed at `GUARD`. main.sh lists its tasks. */
-export const guardProgram = ({ tls }: Pick<Params, 'tls'>): string => (tls ? WITH_TLS : WITHOUT_TLS);
+export const GUARD_PROGRAM: string = shellScript(
+  SURVEY,
+  new URL('./count.sh', import.meta.url),
+  new URL('./main.sh', import.meta.url),
+);
 
 const ADVICE = {
   single: 'Mount the drives that hold the objects again.',
@@ -76,7 +75,7 @@ function redundancyCheck(host: Host, pools: readonly Pool[], params: Params): re
 export function driveChecks(host: Host, pools: readonly Pool[], params: Params): readonly Declared[] {
   const parts = [
     file(ERASURE_SETS, { content: layoutText(host, pools, params) }),
-    file(GUARD, { content: guardProgram(params), mode: 0o755 }),
+    file(GUARD, { content: GUARD_PROGRAM, mode: 0o755 }),
     unit('minio-drives.service', { content: WATCHER_UNIT }),
   ];
   return [
