@@ -44,7 +44,7 @@ export function useConferences(context: SiteContext, layout: Layout, tls: Record
     { ...CALLS.sftd, url: urlOf('{host}'), users: callers, addresses },
     { after: [protect(context, layout, 'sft')] },
   );
-  // A call starts on any server, which then tells all participants its own URL.
+  // A call starts on any server, which returns its own URL for the other participants.
   const byHost = hosts.map((host) => [
     `/sfts/${host}/`,
     { proxy: [{ address: context.host(host).address, port: SFT_PORT }], raw: 'rewrite ^/sfts/[^/]+(/.*) $1 break;' },

@@ -2,7 +2,7 @@ import type { SiteInput, Size, UseOptions } from '@rolecall/roles';
 
 type Hosts = readonly string[];
 
-/** Where Wire's infrastructure runs, and what else differs between the sites. */
+/** The hosts and settings that differ between the sites. */
 export interface Layout {
   /** The name of the database clusters. */
   readonly name: string;
