@@ -72,7 +72,7 @@ async function refuseAdded(
     role.has.includes('clusterProbe') && (await clusterRecord(database, created.site, use))?.formed !== true;
   // It is safe to undo a first apply that failed before the cluster served anything.
   if (applied.length === 0 || (isFounding && neverFormed)) return;
-  const hint = `to stop and remove ${use} on purpose, delete it from the site and apply`;
+  const hint = `to finish an interrupted run, apply the site again; to stop and remove ${use} on purpose, delete it from the site and apply`;
   throw notUndoable(created, `it created or took over ${use}, which may now be in use`, hint);
 }
 
