@@ -44,7 +44,13 @@ export const PROPERTY_OWNERS: Readonly<Record<string, string>> = {
 /** Names that a page introduces in its text, or in an earlier sample. */
 export const PAGE_SCOPES: Readonly<Record<string, Names>> = {
   'docs/how-to/ansible/ansible-equivalents.md': { web: role(), db: role(`{ password?: ${SECRET_INPUT} }`) },
-  'docs/how-to/ansible/move-wire.md': { cassandraHosts: 'string[]', minioHosts: 'string[]' },
+  'docs/how-to/ansible/move-wire.md': {
+    cassandraHosts: 'string[]',
+    minioHosts: 'string[]',
+    searchHosts: 'string[]',
+    clients: 'string[]',
+    privatePorts: role('{ port: number; memberPorts: number[]; clients: string[] }'),
+  },
   'docs/how-to/sites/files-variables-loops.md': { app: role('{ version: string; workers?: number }') },
   'docs/how-to/ansible/import-ansible-playbooks.md': {
     t: "import('@rolecall/ansible').Play",
