@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import type { Finding } from '@rolecall/protocol/problems/finding';
 import type { Browser, Page } from 'playwright-core';
+import { until } from '../fleet/harness/fleet.ts';
 import { launch, signedIn } from './chromium.ts';
 import { LiveFleet } from './live-fleet.ts';
 
@@ -137,7 +138,10 @@ test('the home page lists the same problems as doctor', async () => {
     expect.stringContaining('the controller has never been backed up'),
     expect.stringContaining('offline: web-1'),
   ]);
-  expect([await shown('Problems'), await shown('Warnings')]).toEqual([listed(findings), listed(warnings)]);
+  await until('the page has polled since the last apply', async () => {
+    expect([await shown('Problems'), await shown('Warnings')]).toEqual([listed(findings), listed(warnings)]);
+    return true;
+  });
 
   await fleet.host('web-1').link();
   agent.behaviour.answer = (ask) => (ask.ask === 'unit' ? { is: 'absent', reason: 'not found' } : answer(ask));
