@@ -19,6 +19,12 @@ const versions = (): string =>
     .map((host) => /version (\d)/.exec(fleet.host(host).agent.read('file:/etc/app/one') ?? '')?.[1])
     .join('');
 
+test('--timings has the steps of the command before a no-op apply', async () => {
+  expect(await fleet.run('apply', site, '-y', '--detailed-exitcode')).toMatchObject({ code: 0 });
+  const { stdout } = await fleet.run('runs', 'show', '--timings');
+  expect(stdout).toMatch(/start-up.*bundling.*type check.*comparing the hosts.*starting the apply.*Whole command/s);
+});
+
 test('apply follows the automatic rollback of a failed canary, and still fails', async () => {
   const { behaviour } = fleet.host('a').agent;
   behaviour.interrupt = () => {

@@ -1,5 +1,6 @@
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import type { Context } from './context.ts';
+import { untimed } from './stopwatch.ts';
 
 /** Error text for each action, used when there is no terminal to prompt on. */
 const NO_TERMINAL_MESSAGES = {
@@ -28,7 +29,8 @@ export async function confirm(
   const { createInterface } = await import('node:readline/promises');
   const lines = createInterface({ input: process.stdin, output: stderr });
   try {
-    const isConfirmed = (await lines.question(`${question} Type "yes" to continue: `)).trim() === 'yes';
+    const answer = await untimed(() => lines.question(`${question} Type "yes" to continue: `));
+    const isConfirmed = answer.trim() === 'yes';
     if (!isConfirmed) stderr.write('Cancelled, because the answer was not "yes".\n');
     return isConfirmed;
   } finally {

@@ -9,6 +9,7 @@ import { EXIT } from './exit.ts';
 import { invocationOf, rememberInvocation } from './hints/pasteable.ts';
 import { aliasCommand, aliasOption } from './options/aliases.ts';
 import { failOnWarningOption } from './options/fail-on-warning.ts';
+import { lap } from './stopwatch.ts';
 import { report } from './warn.ts';
 
 /** Runs the CLI and sets the process's exit code. Never throws. */
@@ -22,6 +23,7 @@ export async function main(rawArgv: readonly string[]): Promise<void> {
   try {
     await using opened = new AsyncDisposableStack();
     program.hook('preAction', async (_, command) => {
+      lap('start-up');
       rememberInvocation(invocationOf(program, command));
       const { diff, verbose, failOnWarning } = command.optsWithGlobals();
       context.diagnostics.showsAll = diff === true || verbose === true;

@@ -10,6 +10,7 @@ import type { Context } from './context.ts';
 import { pasteable, rememberSite } from './hints/pasteable.ts';
 import { mergeSiteParameters, type ParameterOptions } from './options/site-parameters.ts';
 import { sendAhead, storeBundle } from './send-bundle.ts';
+import { lap } from './stopwatch.ts';
 import { showSource } from './views/source-location.ts';
 import { logOf, report } from './warn.ts';
 
@@ -46,17 +47,20 @@ export async function uploadSite(
   if (path !== given && !existsSync(path)) return { ok: false, findings: [noSite(given)] };
   if (existsSync(path) && !SOURCE.test(path)) return { ok: false, findings: [noSource(path)] };
   rememberSite(path, mergeSiteParameters(options ?? {}));
+  lap('start-up');
   const looks: StatCache = new Map();
   const [bundling, checking] = [
-    bundleSite(path, options && mergeSiteParameters(options), looks),
+    bundleSite(path, options && mergeSiteParameters(options), looks).finally(() => lap('bundling')),
     checkSource(path, looks),
   ];
   using ahead = preload ? await sendAhead(client, bundling, checking) : undefined;
   const [bundled, { findings: types, warnings }] = await Promise.all([bundling, checking]);
+  lap('type check');
   logOf(context).hold(path, [...(bundled.ok ? bundled.hints : []), ...warnings]);
   const findings = [...types, ...(bundled.ok ? [] : bundled.findings)];
   if (findings.length > 0 || !bundled.ok) return { ok: false, findings };
   await (ahead?.stored ?? storeBundle(client, bundled));
+  lap('upload');
   return { ok: true, bundle: bundled.hash };
 }
 

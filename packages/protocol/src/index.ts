@@ -172,7 +172,7 @@ export {
   RolloutSettings,
   SoakCheck,
 } from './rollout.ts';
-export { Hold, RunEvent, type RunEventOf, RunMode, StoredEvent } from './run-event.ts';
+export { CommandStep, Hold, RunEvent, type RunEventOf, RunMode, StoredEvent } from './run-event.ts';
 export { PatchOptions, RunIntent } from './run-intent.ts';
 export { makeSealingKeys, openSealed, seal, sealingPublicKey } from './sealed-box.ts';
 export { SealedSecret, SecretName, SecretVersion } from './secret.ts';

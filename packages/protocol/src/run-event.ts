@@ -28,6 +28,10 @@ export type RunMode = z.infer<typeof RunMode>;
 export const Hold = z.strictObject({ gate: z.string().max(64), reason: z.string().max(1024) });
 export type Hold = z.infer<typeof Hold>;
 
+/** Something that the operator waited for before an apply began, such as the type check or the plan. */
+export const CommandStep = z.strictObject({ name: z.string().regex(/^[a-z -]{1,64}$/), ms: z.int().min(0) });
+export type CommandStep = z.infer<typeof CommandStep>;
+
 /** An event in a run. All views of a run are derived from its ordered events alone. */
 export const RunEvent = z.discriminatedUnion('event', [
   z.strictObject({
@@ -85,6 +89,8 @@ export const RunEvent = z.discriminatedUnion('event', [
     review: ReviewMode.optional(),
     /** The warnings that the site accepts. */
     acceptWarnings: Acceptances.optional(),
+    /** Where the command that started this apply had spent its time, in order. Prompts are not counted. */
+    commandSteps: z.array(CommandStep).optional(),
   }),
   /** Noteworthy preflight findings, from before anything was changed. */
   z.strictObject({ event: z.literal('preflight'), findings: z.array(PreflightFinding).max(10_000) }),

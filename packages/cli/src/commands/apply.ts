@@ -21,6 +21,7 @@ import { type ConfirmAndApplyResult, confirmAndApply } from '../runs/confirm-and
 import { loadPlan } from '../runs/saved-plan.ts';
 import { SITE_ARGUMENT } from '../site.ts';
 import { standaloneOptions } from '../standalone/options.ts';
+import { takeLaps } from '../stopwatch.ts';
 import { makePlan } from './plan.ts';
 
 interface Options extends ApplyOptions, ParameterOptions, RolloutFlags, PlaybookOptions {
@@ -62,6 +63,8 @@ export const define: Define = (command, context) => {
 async function apply(client: Client, context: Context, site: string | undefined, options: Options): Promise<number> {
   const first = await applyOnce(client, context, site, options);
   if (options.twice !== true || first.view === undefined || first.code >= EXIT.hostFailed) return first.code;
+  // The first run is not a step of the second.
+  takeLaps();
   const second = await applyOnce(client, context, site, {
     ...options,
     yes: true,

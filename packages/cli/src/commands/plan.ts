@@ -32,6 +32,7 @@ import { withResumedParameters } from '../runs/resumed-run.ts';
 import { savePlan } from '../runs/saved-plan.ts';
 import { printFindings, SITE_ARGUMENT, siteFile, uploadSite } from '../site.ts';
 import { standaloneOptions } from '../standalone/options.ts';
+import { lap } from '../stopwatch.ts';
 import { failedPlanText } from '../views/failed-plan-text.ts';
 import { eventView, silentView } from '../views/live.ts';
 import { planMarkdown } from '../views/plan-markdown.ts';
@@ -146,6 +147,7 @@ export async function makePlan(
     ...overridesOf(options),
     ...rolloutOf(options),
   };
+  lap('git status');
   const planned = await planRun(
     client,
     context,

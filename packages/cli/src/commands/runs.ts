@@ -1,6 +1,6 @@
 import type { InstanceId, RunId, RunRow, StoredEvent } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
-import { type CriticalPath, criticalPath } from '@rolecall/protocol/critical-path';
+import { criticalPath } from '@rolecall/protocol/critical-path';
 import { MAX_STREAM_BYTES } from '@rolecall/protocol/limits';
 import { diagnosticsOf } from '@rolecall/protocol/run-diagnostics';
 import { RunTimeline } from '@rolecall/protocol/run-timeline';
@@ -27,7 +27,7 @@ import { recapText } from '../views/recap.ts';
 import { commandLines, commitLines } from '../views/run-notices.ts';
 import { styleFor } from '../views/style.ts';
 import { table } from '../views/table.ts';
-import { timingsText } from '../views/timings-text.ts';
+import { type Timings, timingsText } from '../views/timings-text.ts';
 import { logOf } from '../warn.ts';
 
 /** `controller runs`, `runs show [RUN]`, `runs logs RUN [INSTANCE]`, `runs cancel|pause|promote RUN`. */
@@ -46,7 +46,7 @@ export const define: Define = (command, context) => {
     .addOption(new Option('--exit-status', "follow the run, and exit with the run's status").implies({ follow: true }))
     .option('-D, --diff', 'show changed lines, and all values')
     .addOption(verboseOption())
-    .option('--timings', 'show where the time went: the gates, stages, resources and probes on the critical path')
+    .option('--timings', 'show where the time went: the steps before the run, and its critical path')
     .option('--json', 'output as JSON')
     .action((run: string | undefined, options: ShowOptions) => show(context, run as RunId | undefined, options));
   command
@@ -136,10 +136,12 @@ async function show(context: Context, runId: RunId | undefined, options: ShowOpt
   if (options.exitStatus === true) process.exitCode = exitCodeOf(view, false);
 }
 
-async function timingsOf(client: Client, run: RunId): Promise<CriticalPath> {
+async function timingsOf(client: Client, run: RunId): Promise<Timings> {
   const events: StoredEvent[] = [];
   for await (const event of client.stream('runs.events', { run, after: 0, follow: false })) events.push(event);
-  return criticalPath(new RunTimeline(events));
+  const first = events[0]?.body;
+  const commandSteps = first?.event === 'created' ? first.commandSteps : undefined;
+  return { ...criticalPath(new RunTimeline(events)), commandSteps };
 }
 
 const outcomeLine = (outcome: string | undefined): string =>

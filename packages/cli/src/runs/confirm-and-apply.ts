@@ -18,6 +18,7 @@ import { recordErrorCodes } from './error-codes.ts';
 import { logPlan } from './plan-diagnostics.ts';
 import type { MadePlan } from './plan-run.ts';
 import { printPlan } from './print-plan.ts';
+import { startApply } from './start-apply.ts';
 import { watchRun } from './watch-run.ts';
 
 /** Options for applying a plan. */
@@ -79,7 +80,7 @@ async function start(
   { request, run: plan, view: planned, expects }: MadePlan,
   options: ConfirmAndApplyOptions,
 ): Promise<ConfirmAndApplyResult> {
-  const apply = () => client.call('runs.start', { mode: 'apply', plan, expects, ...request, simulate: false });
+  const apply = () => startApply(client, { mode: 'apply', plan, expects, ...request, simulate: false });
   const { run } = await (options.begin ?? apply)();
   if (options.detach === true) {
     context.stdout.write(`${run}\n`);

@@ -15,6 +15,7 @@ import type { RunView } from '@rolecall/protocol/run-view';
 import type { GivenParameters } from '@rolecall/roles/evaluator';
 import { type Client, RefusedError } from '../client/client.ts';
 import type { Context } from '../context.ts';
+import { lap } from '../stopwatch.ts';
 import { type LiveView, silentView } from '../views/live.ts';
 import { logOf, warn } from '../warn.ts';
 import { watchRun } from './watch-run.ts';
@@ -88,7 +89,9 @@ async function planOnce(
     );
     return client.call('runs.start', input);
   });
+  lap('preparing the plan');
   const read = await readPlan(client, context, run, live);
+  lap('comparing the hosts');
   return { request, run, expects: null, ...read, inSource: logOf(context).release(read.view.created?.acceptWarnings) };
 }
 

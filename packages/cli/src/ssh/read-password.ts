@@ -3,6 +3,7 @@ import { Writable } from 'node:stream';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import { readSavedText } from '@rolecall/protocol/saved-text';
 import type { Context } from '../context.ts';
+import { untimed } from '../stopwatch.ts';
 
 /** Prompts for a password without echoing it. `option` is the flag that requested the prompt. */
 export async function askPassword(prompt: string, option: string, { stderr }: Context): Promise<string> {
@@ -11,7 +12,7 @@ export async function askPassword(prompt: string, option: string, { stderr }: Co
   const lines = createInterface({ input: process.stdin, output: silent, terminal: true });
   stderr.write(prompt);
   try {
-    return await lines.question('');
+    return await untimed(() => lines.question(''));
   } finally {
     lines.close();
     stderr.write('\n');

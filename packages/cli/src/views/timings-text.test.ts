@@ -15,3 +15,13 @@ START  TIME  INSTANCE  STEP
 Total 2.0s: stage 1.9s, not accounted for 0.1s (4%)
 `);
 });
+
+test('adds the steps before the run to the time of the whole command', () => {
+  const commandSteps = [
+    { name: 'start-up', ms: 80 },
+    { name: 'type check', ms: 1_420 },
+  ];
+  const text = timingsText({ totalMs: 500, unaccountedMs: 0, steps: [], commandSteps });
+  expect(text).toMatch(/^Before the run:\nTIME +STEP\n0.08s +start-up\n1.42s +type check\n\nCritical path:/);
+  expect(text).toMatch(/\nWhole command 2.0s, of which 1.5s before the run\n$/);
+});

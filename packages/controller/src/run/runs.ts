@@ -175,8 +175,9 @@ export class Runs implements HubListener {
   }
 
   async #startApply(request: Request, operator: string, limits: Limits): Promise<RunId> {
+    const command = request.commandSteps && { steps: request.commandSteps, receivedAt: performance.now() };
     const planned = await planFor(this.#services, request);
-    const origin = authorizeApply(planned, request, operator, limits);
+    const origin = { ...authorizeApply(planned, request, operator, limits), command };
     await grantControllerBackup(this.#planning, planned.created, operator, limits);
     const run = await createApply(this.#services, planned, origin, () => admit(this.#planning, planned, limits));
     this.#launchApply(await this.logOf(run), planned);

@@ -6,7 +6,7 @@ import { Fault } from '../outcome.ts';
 import { PreflightCheck, PreflightFinding } from '../preflight.ts';
 import { RecipeName } from '../recipe.ts';
 import { OverrideReason, RolloutOptions } from '../rollout.ts';
-import { Hold, RunMode, StoredEvent } from '../run-event.ts';
+import { CommandStep, Hold, RunMode, StoredEvent } from '../run-event.ts';
 import { RunIntent } from '../run-intent.ts';
 import { RUN_KINDS } from '../run-kind.ts';
 import { SiteDocument, SiteParameters } from '../site-document.ts';
@@ -165,6 +165,8 @@ export const runRoutes = {
       parameters: SiteParameters.optional(),
       git: GitOrigin.optional(),
       review: ReviewMode.optional(),
+      /** For an apply: where the command has spent its time so far, for display only. */
+      commandSteps: z.array(CommandStep).max(32).optional(),
     }),
     z.strictObject({ run: RunId }),
   ),

@@ -1,4 +1,13 @@
-import type { HostName, Input, RunEventOf, RunId, RunRow, RunScope, SiteDocument } from '@rolecall/protocol';
+import type {
+  CommandStep,
+  HostName,
+  Input,
+  RunEventOf,
+  RunId,
+  RunRow,
+  RunScope,
+  SiteDocument,
+} from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import type { Unattended } from '../../contract/handler.ts';
 import type { Services } from '../../contract/services.ts';
@@ -127,6 +136,8 @@ export interface ApplyOrigin {
   readonly scopes?: readonly RunScope[] | undefined;
   /** Whether to reject the apply if the hosts have changed since the plan. */
   readonly strict?: boolean;
+  /** The steps of the operator's command, and the `performance.now()` at which its request arrived. */
+  readonly command?: { readonly steps: readonly CommandStep[]; readonly receivedAt: number } | undefined;
   /** For an automatic rollback: the run that it undoes. That run ends with this event, and hands over its lease. */
   readonly follows?: { readonly run: RunId; readonly finished: RunEventOf<'finished'>; isCancelled(): boolean };
 }
@@ -167,6 +178,7 @@ export async function createApply(
     unattended,
     scopes = [],
     strict = false,
+    command,
     follows,
   }: ApplyOrigin,
   admit?: () => Promise<void>,
@@ -199,7 +211,7 @@ export async function createApply(
         : (unattended.claim?.(run) ?? [])),
       ...(follows ? [appendEvents(follows.run, [{ ...follows.finished, rollback: run }])] : []),
       setLease(lease),
-      createRun(created),
+      createRun({ ...created, ...(command && { commandSteps: withAdmission(command) }) }),
       ...applyAuditEntries(created),
     ];
   });
@@ -213,6 +225,11 @@ export async function createApply(
   });
   return run;
 }
+
+const withAdmission = ({ steps, receivedAt }: NonNullable<ApplyOrigin['command']>): CommandStep[] => [
+  ...steps,
+  { name: 'starting the apply', ms: Math.round(performance.now() - receivedAt) },
+];
 
 /** These changes throw if someone else settled the request first, in which case no run is created. */
 const approvalChanges = (

@@ -158,6 +158,7 @@ import { Batch } from '@rolecall/protocol/rollout';
 import { OverrideReason } from '@rolecall/protocol/rollout';
 import { RunMode } from '@rolecall/protocol/run-event';
 import { Hold } from '@rolecall/protocol/run-event';
+import { CommandStep } from '@rolecall/protocol/run-event';
 import { RunEvent } from '@rolecall/protocol/run-event';
 import { StoredEvent } from '@rolecall/protocol/run-event';
 import { RunIntent } from '@rolecall/protocol/run-intent';
@@ -337,6 +338,7 @@ export const SCHEMAS: Readonly<Record<string, z.ZodType>> = {
   OverrideReason,
   RunMode,
   Hold,
+  CommandStep,
   RunEvent,
   StoredEvent,
   RunIntent,
@@ -669,6 +671,7 @@ export const COMMENTS: Readonly<Record<string, string>> = {
   "runs.start/input/rollout": "For a plan, overrides the site's rollout settings.",
   "runs.start/input/overrideWindow": "For a plan, the reason for ignoring maintenance windows and freezes.",
   "runs.start/input/parameters": "The site's parameters, for display only. The bundle has its own copy.",
+  "runs.start/input/commandSteps": "For an apply: where the command has spent its time so far, for display only.",
   "runs.events": "Streams the events after `after`. With `follow`, continues until the run finishes.",
   "runs.logs": "Streams the output of a run's commands.",
   "runs.list": "Lists runs, newest first, with optional filters.",
@@ -990,6 +993,7 @@ export const COMMENTS: Readonly<Record<string, string>> = {
   "OverrideReason": "The reason for changing hosts outside a maintenance window or during a freeze.",
   "RunMode": "A plan is a run that never writes.",
   "Hold": "A reason why an instance can't start yet.",
+  "CommandStep": "Something that the operator waited for before an apply began, such as the type check or the plan.",
   "RunEvent": "An event in a run. All views of a run are derived from its ordered events alone.",
   "RunEvent/created/operator": "The operator who started the run.",
   "RunEvent/created/approvedBy": "The operator who approved the plan.",
@@ -1012,6 +1016,7 @@ export const COMMENTS: Readonly<Record<string, string>> = {
   "RunEvent/created/overrideWindow": "The operator's reason for ignoring maintenance windows and freezes.",
   "RunEvent/created/parameters": "The site's parameters, as entered.",
   "RunEvent/created/acceptWarnings": "The warnings that the site accepts.",
+  "RunEvent/created/commandSteps": "Where the command that started this apply had spent its time, in order. Prompts are not counted.",
   "RunEvent/preflight": "Noteworthy preflight findings, from before anything was changed.",
   "RunEvent/decided": "The result of `decide` for one use, based on the live system and the cluster record. `founding` is true if there was no record.",
   "RunEvent/graph": "The run's nodes and their dependencies. A later `graph` event adds the jobs of uses that weren't known at planning time.",
