@@ -21,7 +21,7 @@ mc_on() (
   peer=$1 seconds=$2
   shift 2
   copy=$(mktemp -d -p "$work") && mkdir "$copy/certs" && cp -r "$config/mc/certs/CAs" "$copy/certs/" &&
-    sed "s|//127\\.0\\.0\\.1:|//$peer:|" "$config/mc/config.json" >"$copy/config.json" &&
+    sed "s|https://127\\.0\\.0\\.1:|https://$peer:|" "$config/mc/config.json" >"$copy/config.json" &&
     timeout -k 1 "$seconds" "$client" --config-dir "$copy" --no-color "$@" here 2>/dev/null
 )
 
@@ -50,8 +50,8 @@ ask_set_peers() {
 evidence() {
   sed 's/^/own /' "$work/survey"
   cat "$work"/*.info 2>/dev/null | tr '{' '\n' | sed -n \
-    -e 's|.*"endpoint":"https\?://\([^:"]*\):[0-9]*\([^"]*\)".*"healing":true.*|peer healing \1 \2|p;t' \
-    -e 's|.*"endpoint":"https\?://\([^:"]*\):[0-9]*\([^"]*\)".*"state":"\([^" ]*\).*|peer \3 \1 \2|p'
+    -e 's|.*"endpoint":"https://\([^:"]*\):[0-9]*\([^"]*\)".*"healing":true.*|peer healing \1 \2|p;t' \
+    -e 's|.*"endpoint":"https://\([^:"]*\):[0-9]*\([^"]*\)".*"state":"\([^" ]*\).*|peer \3 \1 \2|p'
   grep -lsE '"error":"Get .*connection refused|"mode":"initializing"|is not ready' "$work"/*.info "$work"/*.health |
     sed 's|.*/\(.*\)\.[a-z]*$|idle \1|'
 }

@@ -13,7 +13,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { CLIENT, CONFIG_FOLDER } from '../paths.ts';
-import { GUARD_PROGRAM, layoutText } from './guard.ts';
+import { guardProgram, layoutText } from './guard.ts';
 
 // Runs the guard as m-1, one of three hosts with four drives each and parity 4. A stand-in for mc replies for the peers.
 const DRIVES = ['1', '2', '3', '4'];
@@ -42,7 +42,8 @@ function layout(hosts: readonly string[], setSize = hosts.length * DRIVES.length
 function install(protocol: 'http' | 'https'): void {
   scheme = protocol;
   write('etc/mc/config.json', `${scheme}://127.0.0.1:9000`);
-  const text = GUARD_PROGRAM.replace('/var/lib/rolecall-guard/minio', at('record'))
+  const text = guardProgram({ tls: scheme === 'https' })
+    .replace('/var/lib/rolecall-guard/minio', at('record'))
     .replace('/usr/local/sbin/rolecall-guard-minio', at('guard'))
     .replace('/run/rolecall-minio-permit', at('permit'))
     .replace(`${CLIENT}/current/mc`, at('mc'))

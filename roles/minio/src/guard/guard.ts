@@ -5,6 +5,7 @@ import {
   file,
   type Host,
   type HostContext,
+  programText,
   service,
   shellScript,
   timer,
@@ -17,12 +18,13 @@ import { lowestParity, type Pool, placesOf, poolsOf } from '../pools.ts';
 import type { Decision } from '../topology.ts';
 import { SURVEY } from './refill.ts';
 
-/** The program that is installed at `GUARD`. main.sh lists its tasks. */
-export const GUARD_PROGRAM: string = shellScript(
-  SURVEY,
-  new URL('./count.sh', import.meta.url),
-  new URL('./main.sh', import.meta.url),
-);
+const COUNT = programText(new URL('./count.sh', import.meta.url));
+const PLAIN_HTTP = programText(new URL('./plain-http.sh', import.meta.url));
+const MAIN = programText(new URL('./main.sh', import.meta.url));
+
+/** Returns the program that is installed at `GUARD`. main.sh lists its tasks. */
+export const guardProgram = ({ tls }: Pick<Params, 'tls'>): string =>
+  shellScript(SURVEY, COUNT, ...(tls ? [] : [PLAIN_HTTP]), MAIN);
 
 const ADVICE = {
   single: 'Mount the drives that hold the objects again.',
@@ -75,7 +77,7 @@ function redundancyCheck(host: Host, pools: readonly Pool[], params: Params): re
 export function driveChecks(host: Host, pools: readonly Pool[], params: Params): readonly Declared[] {
   const parts = [
     file(ERASURE_SETS, { content: layoutText(host, pools, params) }),
-    file(GUARD, { content: GUARD_PROGRAM, mode: 0o755 }),
+    file(GUARD, { content: guardProgram(params), mode: 0o755 }),
     unit('minio-drives.service', { content: WATCHER_UNIT }),
   ];
   return [
