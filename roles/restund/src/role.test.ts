@@ -137,6 +137,14 @@ describe('restund', () => {
     expect(found(resources(), 'file')?.validate).toBeUndefined();
   });
 
+  test('keeps advertising the relay address of a relay that has no public address', () => {
+    const stdout = 'turn_relay_addr 10.0.0.1\n';
+    const answers = { existing: { 'relay-1': { is: 'value', value: { exitCode: 0, stdout, stderr: '' } } } };
+    const addresses = { 'relay-1': { public: '198.51.100.7' } };
+    expect(() => decide(answers, { addresses })).toThrow('to keep turn_public_addr 10.0.0.1');
+    expect(() => decide(answers)).not.toThrow();
+  });
+
   test("mounts the volumes of restund's image, unless the site does", () => {
     const volumes = (more: object) => found(resources(more), 'container')?.volumes;
     const folder = '/etc/restund:/etc/restund:ro';

@@ -28,7 +28,9 @@ export const askExisting = () => ask.command(['sh', '-c', EXISTING], { reads: 'e
  * Refuses to move an existing relay's addresses and ports, which no diff would show. The port range matters at once:
  * ansible-restund opens only that range in ufw, and a drain would miss the calls outside the new one.
  */
-export function refuseMovedPorts(host: Host, existing: Existing, params: Params): void {
+export function refuseMovedPorts(host: Host, found: Existing, params: Params): void {
+  // Without a public address, restund advertises its relay address.
+  const existing: Existing = { ...(found.turn_relay_addr && { turn_public_addr: found.turn_relay_addr }), ...found };
   const { port, tls, relay } = params;
   const ends = endsOf(host, params);
   const [first, last] = existing.range?.split('-') ?? [];
