@@ -1,5 +1,6 @@
 import { inProgress, type RawAnswers, type Until } from '@rolecall/roles';
 import type { Bucket, Policy } from './params.ts';
+import { NO_CERTIFICATES } from './paths.ts';
 
 type CommandOutput = RawAnswers['command'];
 /** True if a check passes, or else the reason. */
@@ -24,6 +25,8 @@ const unlessUnreachable = ({ stdout, stderr }: CommandOutput, reason: string): s
 export interface ConfiguredPool {
   readonly endpoints: readonly string[];
   readonly setSize: number;
+  /** Set for `tls: false`, which a single host's endpoints do not show. */
+  readonly isPlainHttp?: boolean;
 }
 
 /** Parses pools.yaml. Returns undefined if it has no pools. */
@@ -33,6 +36,7 @@ export function readPools({ content }: RawAnswers['file']): readonly ConfiguredP
   return parts.map((part) => ({
     endpoints: [...part.matchAll(/^ {6}- "([^"]+)"$/gm)].map(([, endpoint]) => endpoint ?? ''),
     setSize: Number(/^ {4}set-drive-count: (\d+)$/m.exec(part)?.[1] ?? 1),
+    ...(content.includes(NO_CERTIFICATES) && { isPlainHttp: true }),
   }));
 }
 

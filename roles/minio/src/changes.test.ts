@@ -1,7 +1,9 @@
-import { dnsCacheText } from './config.ts';
+import { readPools } from './answers.ts';
+import { dnsCacheText, poolsText } from './config.ts';
 import { findLeftovers, leftoverWarnings } from './leftovers.ts';
 import type { Params } from './params.ts';
 import { closedConsolePorts, decideSettings, requireSettings, withUpdatesOff } from './settings.ts';
+import { schemeWarnings } from './tls.ts';
 
 const on = (...value: readonly string[]) => ({ 'm-1': { is: 'value', value } }) as const;
 const member = (name: string, currentKey = 'none', declaredKey = 'none') =>
@@ -53,4 +55,11 @@ test('warns about access that outlives its declaration, unless the site turns it
 test("announces that the console's port closes only if the console is off", () => {
   expect(closedConsolePorts({ MINIO_CONSOLE_ADDRESS: ':9001' })).toEqual(['tcp/9001']);
   expect(closedConsolePorts({ MINIO_CONSOLE_ADDRESS: ':9001', MINIO_BROWSER: 'on' })).toEqual([]);
+});
+
+test.each([true, false])('warns if a single server with tls: %s changes its scheme', (tls) => {
+  const content = poolsText([{ hosts: ['m-1'], drives: ['/a'], setSize: 1 }], { port: 9000, tls } as Params);
+  const pools = { 'm-1': { is: 'value', value: readPools({ content, size: 1, mode: 0o440 }) ?? [] } } as const;
+  expect(schemeWarnings({ tls } as Params, pools)).toEqual([]);
+  expect(schemeWarnings({ tls: !tls } as Params, pools)).toEqual(containing('MinIO will switch'));
 });

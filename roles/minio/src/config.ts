@@ -1,8 +1,17 @@
 import { environmentFile, type Host } from '@rolecall/roles';
 import type { Params } from './params.ts';
-import { CERTIFICATES, MEMBER, POOLS, ROOT_ALIAS, ROOT_PASSWORD, ROOT_USER, SERVER, SHARED } from './paths.ts';
+import {
+  CERTIFICATES,
+  MEMBER,
+  NO_CERTIFICATES,
+  POOLS,
+  ROOT_ALIAS,
+  ROOT_PASSWORD,
+  ROOT_USER,
+  SERVER,
+  SHARED,
+} from './paths.ts';
 import { endpointsOf, type Pool, parityOf, poolOf, urlOf } from './pools.ts';
-import { NO_CERTIFICATES } from './tls.ts';
 
 /**
  * How long a starting member waits for the others before systemd restarts it. `settle` in heal.sh depends on this

@@ -23,6 +23,9 @@ const READ_MS = 20_000;
 /** Timeout for changing ownership, since the drives may hold a very large number of files. */
 const CHOWN_TIMEOUT_MS = 24 * 3_600_000;
 
+/** Keeps a take-over's command declared, or the next plan would list it as no longer managed. */
+export const NOTHING_TO_RUN = { argv: ['true'], creates: '/etc' };
+
 /** Returns the path of format.json on the host's first drive. */
 export const formatOn = ({ params, host, peers }: HostContext<Params>): string =>
   `${poolOf(poolsOf(params, peers), host).drives[0]}/${FORMAT}`;
@@ -53,9 +56,8 @@ export function drives(host: Host, pools: readonly Pool[], { onSystemDisk }: Par
  * swap.
  */
 export function chownAdoptedDrives(host: Host, pools: readonly Pool[], { adopts = [] }: Decision): readonly Declared[] {
-  // The commands stay declared, or the plan after a take-over would list them as no longer managed.
   const ifAdopted: typeof command = (name, options) =>
-    command(name, adopts.includes(host.name) ? options : { argv: ['true'], creates: '/etc' });
+    command(name, adopts.includes(host.name) ? options : NOTHING_TO_RUN);
   const own = poolOf(pools, host).drives;
   const parents = [...new Map(own.map((drive) => [parentOf(drive), drive]))].filter(([path]) => path !== '');
   return [

@@ -53,6 +53,11 @@ describe('unmanaged servers', () => {
     });
   });
 
+  test.each(['--certs-dir', '-S', '--config-dir', '-C'])('do not have the value of %s as a drive', (option) => {
+    runs(7, 'system.slice/old.service', 'server', option, '/etc/minio/a', '/data', `${option}=/b`, option, '/c');
+    expect(find()?.runs).toEqual([{ unit: 'old.service', drives: ['/data'] }]);
+  });
+
   test('are found by their unit if they are stopped', () => {
     unit('lib/systemd/system/minio.service', '/usr/local/bin/minio server $MINIO_OPTS $MINIO_VOLUMES');
     unit('etc/systemd/system/store.service', '/usr/bin/podman run --name s3 quay.io/minio/minio server /data');

@@ -17,7 +17,8 @@ run=$(
     name=$(sed -n 's|.*/||p' "$process/cgroup" 2>/dev/null | tail -n 1)
     # An older server may still be running under the role's unit name.
     is_managed_unit "$name" && printf '%s\n' "$words" | grep -qxF "$own" && continue
-    drives=$(printf '%s\n' "$words" | sed '1,/^server$/d' | grep -E '^(https?:/)?/' | paste -sd ' ' -)
+    drives=$(printf '%s\n' "$words" | sed -E '1,/^server$/d; /^--?(certs-dir|config-dir|S|C)$/{N;d;}' |
+      grep -E '^(https?:/)?/' | paste -sd ' ' -)
     echo "runs ${name:-none} $drives"
   done | sort -u
 )

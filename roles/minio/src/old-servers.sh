@@ -2,6 +2,7 @@
 # usage: old-servers TASK UNIT…
 # Handles the servers that the role's own replaces.
 #   check          compares their root account and settings with ROOT_USER, ROOT_PASSWORD and MINIO_… in the environment
+#   check-cluster  takes MC PARITY URL… instead of units, and checks that a URL leads to a cluster with that parity
 #   retire         stops them permanently
 #   are-retired    checks that `retire` has finished
 set -eu
@@ -38,6 +39,50 @@ check() {
   [ -z "$lost" ] || die "$1 has settings that the site lacks or changes:$lost. Copy them to \`settings\`, and apply again."
 }
 
+# `retire` changes the account's home, which usermod refuses while the account has a process outside of containers.
+check_account() {
+  uid=$(id -u minio 2>/dev/null) || return 0
+  [ "$(getent passwd minio | cut -d : -f 6)" != "$home" ] || return 0
+  others=$(grep -lsE "^Uid:.*\b$uid\b" /proc/[0-9]*/status | while read -r status; do
+    process=${status%/status}
+    [ "$(stat -Lc %d:%i "$process/root" 2>/dev/null)" = "$(stat -Lc %d:%i /)" ] || continue
+    printf '%s\n' "$@" | grep -qxF -- "$(sed -n 's|.*/||p' "$process/cgroup" | tail -n 1)" ||
+      printf ' %s (PID %s)' "$(cat "$process/comm")" "${process##*/}"
+  done)
+  [ -z "$others" ] ||
+    die "The take-over must change the home of the account minio, which also runs:$others. Stop these processes, and apply again."
+}
+
+# usage: ask_cluster URL...
+# Prints `mc admin info` from the first URL that serves. The old certificate may be from any CA.
+ask_cluster() {
+  for url; do
+    printf '%s\n' "$ROOT_USER" "$ROOT_PASSWORD" | mc alias set old "$url" --api S3v4 >/dev/null &&
+      mc --json admin info old | grep '"mode":"online"' && return
+  done
+}
+
+mc() { timeout 20 "$client" --config-dir "$work" --insecure "$@" 2>/dev/null; }
+
+# MinIO may have its parity in its stored configuration, so only a running server can tell.
+check_cluster() {
+  client=$1 parity=$2
+  shift 2
+  work=$(mktemp -d)
+  trap 'rm -rf "$work"' EXIT
+  # A server that has just restarted needs a moment.
+  deadline=$(($(date +%s) + 60))
+  until info=$(ask_cluster "$@"); do
+    [ "$(date +%s)" -lt "$deadline" ] ||
+      die "The old MinIO does not answer at $1. Check that it serves, set \`tls\` and \`port\` to what its clients use, and apply again."
+    sleep 2
+  done
+  # Some releases omit a parity of 0.
+  actual=$(printf '%s\n' "$info" | sed -n 's/.*"standardSCParity":\([0-9]*\).*/\1/p')
+  [ "${actual:=0}" = "$parity" ] ||
+    die "The old MinIO has parity $actual, but the site has $parity. Set \`parity: $actual\`, and apply again."
+}
+
 # A second server on the same drives would corrupt them. Unlike a mask, a drop-in survives if a playbook writes the unit
 # again.
 block() {
@@ -69,7 +114,11 @@ is_retired() { [ -e "$(drop_in_of "$1")" ] && [ "$(process_of "$1")" = /proc/0 ]
 task=$1
 shift
 case $task in
-  check) for unit; do check "$unit"; done ;;
+  check)
+    for unit; do check "$unit"; done
+    check_account "$@"
+    ;;
+  check-cluster) check_cluster "$@" ;;
   retire) retire "$@" ;;
   are-retired) for unit; do is_retired "$unit"; done ;;
   *) exit 2 ;;

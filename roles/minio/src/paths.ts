@@ -20,6 +20,8 @@ export const STARTED_ROOT = `${CONFIG_FOLDER}/started-root`;
 export const ROOT_PASSWORD = `${CONFIG_FOLDER}/root-password`;
 /** MinIO dictates the file names in this directory. */
 export const CERTIFICATES = `${CONFIG_FOLDER}/certs`;
+/** Takes the place of `CERTIFICATES` for `tls: false`. */
+export const NO_CERTIFICATES = `${CONFIG_FOLDER}/no-certs`;
 export const TLS = {
   certificate: `${CERTIFICATES}/public.crt`,
   key: `${CERTIFICATES}/private.key`,

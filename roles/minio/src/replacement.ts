@@ -1,7 +1,8 @@
-import { type Answers, type Host, refuse, valuesByHost } from '@rolecall/roles';
+import { type Answers, type Host, hostInUrl, refuse, valuesByHost } from '@rolecall/roles';
+import { isAlone } from './config.ts';
 import { refuseDowngrade } from './downgrade.ts';
 import type { Params } from './params.ts';
-import { endpointsOf, type Pool } from './pools.ts';
+import { endpointsOf, type Pool, placesOf } from './pools.ts';
 import type { Before } from './take-over.ts';
 import { isOlder, timestampOf } from './versions.ts';
 
@@ -18,7 +19,9 @@ function checkRelease(host: string, unit: string, release: string, params: Param
   if (isOlder(release, OLDEST)) {
     refuse(
       `${unit} on ${host} runs MinIO ${release}, which is too old to take over. First upgrade all old servers to ` +
-        `${INTERMEDIATE}, which converts their users and settings. Current releases no longer do that`,
+        `${INTERMEDIATE}, which converts their users and settings. Current releases no longer do that. ` +
+        'If the drives are on the system disk, add MINIO_CI_CD=1 to the environment of each old server before you ' +
+        'upgrade it, or that release refuses them',
     );
   }
   refuseDowngrade(params, { [host]: { is: 'value', value: release } });
@@ -43,6 +46,7 @@ function checkEndpoints(server: string, endpoints: readonly string[], pools: rea
         `Declare all of its hosts, and set drives: [${drives}]`,
     );
   }
+  // A single server lists plain paths, so `checkOldCluster` tests its scheme and port.
   const [, scheme, port] = /^(https?):\/\/[^/]*?(?::(\d+))?\//.exec(endpoints[0] ?? '') ?? [];
   if (scheme !== undefined && params.tls !== (scheme === 'https'))
     refuse(`the clients of ${server} use ${scheme}: set tls: ${!params.tls}. You can change it after the take-over`);
@@ -51,7 +55,7 @@ function checkEndpoints(server: string, endpoints: readonly string[], pools: rea
 }
 
 /**
- * Returns the units in `replaces` that still run, by host. `takeOver` checks the order of the hosts.
+ * Returns the units in `replaces` that still run, by host. `takeOver` and `checkOldHosts` check the hosts.
  * @throws RoleError if the role's servers cannot take their place. No host has been changed at that point.
  */
 export function findReplaced(
@@ -82,4 +86,47 @@ export function findReplaced(
       refuse(`${name} has no MinIO data on its first drive: declare exactly the hosts of the old cluster`);
   }
   return retires;
+}
+
+/** Compares the hosts in a server's endpoints with the site's. Names are not resolved. */
+function checkHosts(
+  server: string,
+  endpoints: readonly string[],
+  pools: readonly Pool[],
+  peers: readonly Host[],
+): void {
+  const owners = pools.flatMap(placesOf).map(({ host }) => host);
+  const oldHosts = endpoints.map((endpoint) => /^https?:\/\/(\[.*\]|[^:/]+)/.exec(endpoint)?.[1] ?? '');
+  const oldHostOf = (name: string): string => oldHosts[owners.indexOf(name)] ?? '';
+  if (owners.some((name, index) => oldHosts[index] !== oldHostOf(name))) {
+    refuse(
+      `${server} does not list its hosts in the same order for each drive (${endpoints.join(' ')}), ` +
+        'which this role does not support: mirror its buckets elsewhere (mc mirror)',
+    );
+  }
+  const fixes = peers.flatMap(({ name, address }) => {
+    const old = oldHostOf(name);
+    const hasMoved = /^(\[.*\]|[\d.]+)$/.test(old) && old !== hostInUrl(address);
+    return hasMoved ? [`address: '${old.replace(/[[\]]/g, '')}' for ${name} (now ${address})`] : [];
+  });
+  if (fixes.length > 0)
+    refuse(`${server} reaches its members at other addresses than the site: in \`hosts\`, set ${fixes.join(', ')}`);
+}
+
+/**
+ * Keeps the traffic between members on its network. Call it after `takeOver`, because a wrong order of the hosts would
+ * look like wrong addresses.
+ * @throws RoleError
+ */
+export function checkOldHosts(
+  peers: readonly Host[],
+  { found }: Pick<Before, 'found'>,
+  pools: readonly Pool[],
+  { replaces }: Params,
+): void {
+  if (isAlone(pools)) return;
+  for (const [host, { runs }] of valuesByHost(found)) {
+    for (const { unit, drives } of runs.filter(({ unit }) => replaces.includes(unit)))
+      checkHosts(`${unit} on ${host}`, drives.flatMap(expand), pools, peers);
+  }
 }

@@ -173,6 +173,17 @@ describe('minio role', () => {
     expect(call({ call: 'stage', ...cluster, params, host: 'm-1' })).toHaveLength(3);
   });
 
+  test('asks the old cluster only while all of it runs, and trusts the remaining servers for the root account', () => {
+    const checks = (...running: readonly string[]) => {
+      const retires = Object.fromEntries(running.map((name) => [name, ['old.service']]));
+      const decided = { deployment: 'one', adopts: names, retires };
+      const staged = call({ call: 'stage', ...cluster, decided, host: 'm-1' }) as unknown as readonly Declared[];
+      return staged.map(({ key }) => key).join();
+    };
+    expect(checks(...names)).toMatch(/\/opt\/mc,.*scheme, port and parity/);
+    expect(checks('m-2')).not.toMatch(/parity|access keys/);
+  });
+
   test('checks the quorum before stopping a member of a formed cluster', () => {
     const acts = (more: object = {}) => call({ call: 'drain', ...cluster, host: 'm-1', ...more }) as readonly unknown[];
     expect(acts().at(-1)).toMatchObject({ kind: 'command', params: { argv: [expect.anything(), 'may-stop'] } });

@@ -29,7 +29,7 @@ import { checkKeyFile, checkSecretKey, recordKeyFile } from './kms-key.ts';
 import { askDeclared, findLeftovers, leftoverWarnings, recordDeclared } from './leftovers.ts';
 import { serverSettings } from './live-settings.ts';
 import { MEMBER_PROGRAM } from './member-program.ts';
-import { askOldReleases, checkOldServers, retireOldServers } from './old-servers.ts';
+import { askOldReleases, checkOldCluster, checkOldServers, retireOldServers } from './old-servers.ts';
 import { type Params, params } from './params.ts';
 import {
   ACCOUNT,
@@ -47,11 +47,11 @@ import {
 } from './paths.ts';
 import { endpointsOf, lowestParity, parityOf, poolOf, poolsOf, urlOf } from './pools.ts';
 import { askWhole, cannot, replace } from './recipes.ts';
-import { findReplaced } from './replacement.ts';
+import { checkOldHosts, findReplaced } from './replacement.ts';
 import { protectRootKeys, recordStartedRoot } from './root-keys.ts';
 import { closedConsolePorts, decideSettings, requireSettings, withUpdatesOff } from './settings.ts';
 import { reinstallWarning, takeOver } from './take-over.ts';
-import { askScheme, plainHttpFiles, schemeWarnings, tlsFiles } from './tls.ts';
+import { plainHttpFiles, schemeWarnings, tlsFiles } from './tls.ts';
 import { type Decision, decide } from './topology.ts';
 import { trialStart } from './trial.ts';
 import { refuseUnsupported } from './versions.ts';
@@ -114,7 +114,6 @@ export const minio = defineRole({
     release: askRelease,
     oldReleases: askOldReleases,
     foreignClient: askForeignClient,
-    scheme: askScheme,
     settings: askSettings,
     declared: askDeclared,
     place: (context) => ask.file(formatOn(context), { parse: parseDrivePosition }),
@@ -128,6 +127,7 @@ export const minio = defineRole({
     const isFormed = record?.formed === true;
     const retires = findReplaced(peers, answers, pools, params, isFormed);
     const adopts = takeOver(peers, answers, pools, params);
+    checkOldHosts(peers, answers, pools, params);
     const decision = decide({ record, answers, wanted: { pools: desired } });
     // Check the parity after `decide`, because a changed pool is a more useful error than its reduced redundancy.
     const parity = lowestParity(params, pools);
@@ -140,7 +140,7 @@ export const minio = defineRole({
     const warnings = [
       ...(isFormed ? adopts.map(reinstallWarning) : []),
       ...undatedWarnings(params, answers.release),
-      ...schemeWarnings(params, answers.scheme),
+      ...schemeWarnings(params, answers.pools),
       ...settings.warnings,
       ...leftoverWarnings(leftovers),
     ];
@@ -171,9 +171,12 @@ export const minio = defineRole({
     const pools = poolsOf(params, peers);
     const oldUnits = decided.retires?.[host.name];
     const isMember = record?.formed === true && !decided.adopts?.includes(host.name);
+    // All old servers share one root account, so a resumed take-over can compare it on any that still runs.
+    const isRootCompared = oldUnits !== undefined || (decided.retires !== undefined && !isMember);
     return [
       ...(oldUnits ? [checkOldServers(oldUnits, pools, params)] : []),
       ...programs(params, false),
+      ...checkOldCluster(host, pools, params, decided),
       ...(params.trialStart
         ? [
             ...prerequisites(host, 'diffutils'),
@@ -181,7 +184,7 @@ export const minio = defineRole({
             trialStart(host, pools, withUpdatesOff(params, decided)),
           ]
         : []),
-      ...(oldUnits ? [] : [protectRootKeys(params, poolOf(pools, host).drives, isMember)]),
+      ...(isRootCompared ? [] : [protectRootKeys(params, poolOf(pools, host).drives, isMember)]),
       ...checkSecretKey(params),
       ...permitRefill(host, params, decided),
     ];

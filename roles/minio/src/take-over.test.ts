@@ -3,7 +3,7 @@ import type { DrivePosition, Found } from './found.ts';
 import { params } from './params.ts';
 
 import { poolsOf } from './pools.ts';
-import { findReplaced } from './replacement.ts';
+import { checkOldHosts, findReplaced } from './replacement.ts';
 import { takeOver } from './take-over.ts';
 
 const names = ['m-1', 'm-2', 'm-3'];
@@ -111,7 +111,7 @@ describe('a server in `replaces`', () => {
   });
 
   test.each<[string, object, object, RegExp]>([
-    ['is too old', at('RELEASE.2020-10-28T08-16-50Z'), {}, /First upgrade all old servers to RELEASE.2022-10-24T/],
+    ['is too old', at('RELEASE.2020-10-28T08-16-50Z'), {}, /servers to RELEASE.2022-10-24T.*add MINIO_CI_CD=1/],
     ['has no release', at('DEVELOPMENT.GOGET'), {}, /cannot tell which MinIO release/],
     ['is newer than the site', at('2025-10-15'), { release: { ...program, version: '2025-01-20' } }, /downgrade/],
     ['has its drives in another order', {}, { drives: ['/srv/02', '/srv/01'] }, /drives: \['.srv.01', '.srv.02'\]/],
@@ -121,5 +121,30 @@ describe('a server in `replaces`', () => {
     ['has no data on one host', { place: answersFor(place(0), place(1)) }, {}, /m-3 has no MinIO data/],
   ])('is refused if it %s', (_, before, more, message) => {
     expect(() => replace(before, more)).toThrow(message);
+  });
+});
+
+describe("the hosts in an old server's endpoints", () => {
+  const check = (drives: readonly string[], hosts = peers) => {
+    const given = desired({ replaces: ['old.service'], drives: ['/a', '/b'] });
+    const found = answersFor<Found>({ runs: [{ unit: 'old.service', drives }], rests: [] });
+    return () => checkOldHosts(hosts, { found }, poolsOf(given, hosts), given);
+  };
+  const on = (first: string, second = first) => [`http://${first}:9000/a`, `http://${second}:9000/b`];
+
+  test("may be the site's addresses, names, or absent on a single server", () => {
+    expect(check(on('10.0.0.{1...3}'))).not.toThrow();
+    expect(check(on('s3-{1...3}.example.net'))).not.toThrow();
+    expect(check(['/a', '/b'], peers.slice(0, 1))).not.toThrow();
+  });
+
+  test('must be on the same network as in the site', () => {
+    expect(check(on('10.9.0.{1...3}'))).toThrow("set address: '10.9.0.1' for m-1 (now 10.0.0.1), address: '10.9.0.2'");
+    expect(check(on('[fd00::{1...3}]'))).toThrow("address: 'fd00::3' for m-3");
+  });
+
+  test('must have the same order for each drive', () => {
+    const drives = ['x:1/a', 'y:1/a', 'z:1/a', 'y:1/b', 'z:1/b', 'x:1/b'].map((drive) => `http://${drive}`);
+    expect(check(drives)).toThrow('same order for each drive');
   });
 });

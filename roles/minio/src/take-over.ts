@@ -112,7 +112,7 @@ export function takeOver(
     const defaultParity = parityOf({ parity }, pools);
     refuse(
       `${first.name} has existing MinIO data, so the site must specify its parity: set parity: ${defaultParity}, ` +
-        'or the value from MINIO_STORAGE_CLASS_STANDARD if that was set',
+        'or the value from MINIO_STORAGE_CLASS_STANDARD or `mc admin config get ALIAS storage_class` if one is set',
     );
   }
   return adopts.map(({ name }) => name);

@@ -1,6 +1,5 @@
 import {
   type Answers,
-  ask,
   certificate,
   type Declared,
   type DiagnosticText,
@@ -12,11 +11,9 @@ import {
   servicesAuthority,
   valuesByHost,
 } from '@rolecall/roles';
+import type { ConfiguredPool } from './answers.ts';
 import type { Params } from './params.ts';
-import { ACCOUNT, CERTIFICATES, CONFIG_FOLDER, POOLS, TLS } from './paths.ts';
-
-/** Takes the place of `CERTIFICATES` for `tls: false`. */
-export const NO_CERTIFICATES = `${CONFIG_FOLDER}/no-certs`;
+import { ACCOUNT, CERTIFICATES, NO_CERTIFICATES, TLS } from './paths.ts';
 
 /** Declares the CA that the server trusts, and its own certificate unless `tls` is false. */
 export function tlsFiles(host: Host, params: Params): readonly [authority: Declared, ...Declared[]] {
@@ -38,14 +35,10 @@ export function tlsFiles(host: Host, params: Params): readonly [authority: Decla
 export const plainHttpFiles = ({ tls }: Params): readonly Declared[] =>
   tls ? [] : [directory(NO_CERTIFICATES), link(`${NO_CERTIFICATES}/CAs`, { target: `${CERTIFICATES}/CAs` })];
 
-/** Queries a member for the scheme that it is configured with. */
-export const askScheme = () =>
-  ask.file(POOLS, { parse: ({ content }) => (content.includes(NO_CERTIFICATES) ? 'http' : 'https') });
-
 /** The role cannot see whether the clients are ready for another scheme. */
-export function schemeWarnings({ tls }: Params, schemes: Answers<string>): readonly DiagnosticText[] {
+export function schemeWarnings({ tls }: Params, pools: Answers<readonly ConfiguredPool[]>): readonly DiagnosticText[] {
   const [from, to] = tls ? ['http', 'https'] : ['https', 'http'];
-  if (!valuesByHost(schemes).some(([, scheme]) => scheme === from)) return [];
+  if (!valuesByHost(pools).some(([, [pool]]) => (pool?.isPlainHttp ? 'http' : 'https') === from)) return [];
   const message = `MinIO will switch from ${from} to ${to}, and reject clients that still use ${from}`;
   return [diagnostic('clients_locked_out', message, `change their URLs with this apply, or set tls: ${!tls}`)];
 }
