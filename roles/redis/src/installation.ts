@@ -1,6 +1,4 @@
-import { type Asked, ask, type RawAnswers } from '@rolecall/roles';
-import { type Engine, otherEngine } from './engines.ts';
-import { DEBIAN } from './packaging.ts';
+import type { RawAnswers } from '@rolecall/roles';
 
 /** A host's package, and the settings that its server needs to read its data. */
 export interface Installation {
@@ -32,9 +30,6 @@ export interface Installation {
 }
 
 export const DEFAULT_DATABASES = 16;
-
-/** `apt-cache policy` reads all package lists, which is slow on a small host. */
-const TIMEOUT_MS = 30_000;
 
 /** Parses the output of `installation.sh`. */
 export function readInstallation({ exitCode, stdout }: RawAnswers['command']): Installation | undefined {
@@ -68,14 +63,3 @@ export function readInstallation({ exitCode, stdout }: RawAnswers['command']): I
     other: other === 'member' || other === 'data' ? other : null,
   };
 }
-
-export const askInstallation = (
-  engine: Engine,
-  modulePaths: readonly string[],
-  { scripts } = DEBIAN,
-): Asked<Installation> =>
-  ask.command(['sh', '-c', scripts.installation(engine), 'installation', otherEngine(engine), ...modulePaths], {
-    reads: 'everything',
-    timeoutMs: TIMEOUT_MS,
-    parse: readInstallation,
-  });

@@ -29,6 +29,7 @@ const DATA = [
   programText(new URL('./shell/data.sh', import.meta.url)),
 ];
 const TRIAL_SERVER = programText(new URL('./shell/trial-server.sh', import.meta.url));
+const ASK_INSTALLED = programText(new URL('./shell/ask-installed.sh', import.meta.url));
 const FIND_EXISTING = programText(new URL('./shell/find-existing.sh', import.meta.url));
 const INSTALLATION = programText(new URL('./shell/installation.sh', import.meta.url));
 const VERSION_CHECK = programText(new URL('./shell/version.sh', import.meta.url));
@@ -76,12 +77,19 @@ export const settingsCheckScript = script(
 /** Checks that a server accepts the ACL rules of the site's users. */
 export const usersCheckScript = script(TRIAL_SERVER, programText(new URL('./shell/try-users.sh', import.meta.url)));
 /** Reads settings back from the running server. */
-export const liveSettingsScript = script(programText(new URL('./shell/live-settings.sh', import.meta.url)));
+export const liveSettingsScript = script(
+  ASK_INSTALLED,
+  programText(new URL('./shell/live-settings.sh', import.meta.url)),
+);
+/** Sends a plan's request to a server or sentinel. */
+export const queryScript = script(ASK_INSTALLED, programText(new URL('./shell/query.sh', import.meta.url)));
 /** Gives the running server and sentinel the passwords of a rotation. */
 export const loadPasswordsScript = script(programText(new URL('./shell/load-passwords.sh', import.meta.url)));
 /** Checks that systemd also knows RHEL's unit by Debian's name. */
 export const hasUnitAliasScript = script(programText(new URL('./shell/has-unit-alias.sh', import.meta.url)));
 
+/** Runs several commands, and reports each one's exit code. */
+export const BATCH_PROGRAM = programText(new URL('./shell/batch.sh', import.meta.url));
 /** Checks whether a host's existing data has been adopted. */
 export const IS_ADOPTED_PROGRAM = programText(new URL('./shell/is-adopted.sh', import.meta.url));
 /** Checks that the kernel allows the required listen backlog. */

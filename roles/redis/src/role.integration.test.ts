@@ -170,8 +170,8 @@ describe('redis role', () => {
       expect(service?.restartOn).not.toContain('certificate:/etc/redis-tls/member.crt');
     }
     const asked = call({ call: 'observe', ...cluster, params: secured, host: 'db-2' }) as Record<string, unknown>;
-    const { found: _, installation: __, ...ofRedis } = asked;
-    for (const question of Object.values(ofRedis)) expect(question).toMatchObject({ ask: 'command', group: 'redis' });
+    expect(Object.keys(asked).sort()).toEqual(['overTls', 'setup']);
+    expect(asked.overTls).toMatchObject({ ask: 'command', group: 'redis' });
     expect(found(resources('db-2'), 'file:/etc/redis/redis.conf')?.keys).not.toHaveProperty('tls-port');
   });
 
@@ -210,8 +210,7 @@ describe('redis role', () => {
     const asked = { ask: 'redis', password, timeoutMs: 5_000 };
     const questions = (more: object) => call({ call: 'observe', ...cluster, host: 'db-1', ...more });
     const always = {
-      found: expect.objectContaining({ ask: 'command', reads: 'everything' }),
-      installation: expect.objectContaining({ ask: 'command', reads: 'everything' }),
+      setup: expect.objectContaining({ ask: 'command', reads: 'everything' }),
       primary: { ...asked, words: ['SENTINEL', 'GET-MASTER-ADDR-BY-NAME', 'main'], port: 26_379 },
       watched: { ...asked, words: ['SENTINEL', 'MASTERS'], port: 26_379 },
       server: { ...asked, words: ['INFO'], port: 6379 },

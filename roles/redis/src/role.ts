@@ -9,26 +9,15 @@ import {
   directory,
   type HostContext,
   pkg,
-  type RawAnswers,
-  type RedisReply,
   refuse,
 } from '@rolecall/roles';
-import {
-  parseSentinelMasters,
-  primaryAddress,
-  readDatabases,
-  readFound,
-  readServer,
-  readState,
-  replyFromCli,
-} from './answers.ts';
-import { minReplicasFor, quorumOf, readLimit, type Settled } from './config.ts';
+import { readState } from './answers.ts';
+import { minReplicasFor, quorumOf, type Settled } from './config.ts';
 import { bindWarnings, configWarnings } from './config-warnings.ts';
 import { backupSource, dataSet, localCopies } from './data-set.ts';
 import { drill, isDrill } from './drill.ts';
 import { type Engine, minPackageVersion, renamer } from './engines.ts';
 import { EXPORTER, EXPORTER_PORT, exporter } from './exporter.ts';
-import { askInstallation } from './installation.ts';
 import { serverSettings } from './live-settings.ts';
 import {
   DATA_MS,
@@ -43,12 +32,12 @@ import {
 } from './member.ts';
 import { DEFAULT_LIMIT, keptLimitWarnings } from './memory.ts';
 import { decideMismatch, refuseMismatch, requireNoMismatch } from './mismatch.ts';
-import { declaredModules, pathOf } from './module-names.ts';
 import { addModules, decideModules, requireModuleFiles, requireNoExtraModules } from './modules.ts';
 import type { Observed, View } from './observed.ts';
 import { packagingOn } from './packaging.ts';
 import { type Params, params } from './params.ts';
-import { BACKUPS, DATA, MASTER, MEMBER_SETTINGS } from './paths.ts';
+import { BACKUPS, DATA, MASTER } from './paths.ts';
+import { observedFrom, QUERIES } from './queries.ts';
 import { backup, decommission, move, replace, restore } from './recipes.ts';
 import { loadPasswords, ROTATION, withRotatedPasswords } from './rotation.ts';
 import { checkRedisHealth, type Decision, decide, order, replicationSource } from './topology.ts';
@@ -57,24 +46,6 @@ import { decideVersions, refuseOtherEngine, refuseUnsupported, requireVersion } 
 
 /** The program also queries other members, and waits a few seconds for each. */
 const QUERY_TIMEOUT_MS = 15_000;
-
-/**
- * Queries the host's server or sentinel. With TLS this uses redis-cli, because the agent's Redis client is plaintext
- * only.
- */
-function queryRedis<T>(
-  target: 'server' | 'sentinel',
-  args: readonly string[],
-  { engine, tls, port, sentinel, password }: Params,
-  parse: (reply: RedisReply) => T | undefined,
-) {
-  if (!tls) return ask.redis(args, { port: target === 'server' ? port : sentinel.port, password, parse });
-  return ask.command(task(engine, 'ask', target, ...args), {
-    group: engine,
-    timeoutMs: QUERY_TIMEOUT_MS,
-    parse: (answer: RawAnswers['command']) => parse(replyFromCli(answer, args[0] === 'INFO')),
-  });
-}
 
 /** During a restore, `restoring` is the path of the backup that the bootstrap node starts from. */
 type RestoreParams = Params & { readonly restoring?: string };
@@ -213,38 +184,11 @@ const defineEngine = (engine: Engine, instead: (params: Readonly<Record<string, 
       ],
     },
     cluster: { sizes: [1, 3, 5], apartBy: 'server', maxUnavailable: 1 },
-    observe: {
-      primary: ({ params }) =>
-        queryRedis('sentinel', ['SENTINEL', 'GET-MASTER-ADDR-BY-NAME', MASTER], params, primaryAddress),
-      watched: ({ params }) =>
-        queryRedis('sentinel', ['SENTINEL', 'MASTERS'], params, (reply) => parseSentinelMasters(reply, MASTER)),
-      server: ({ params }) => queryRedis('server', ['INFO'], params, readServer),
-      found: ({ record, host }) =>
-        ask.command(
-          [
-            'sh',
-            '-c',
-            packagingOn(host).scripts.findExisting(engine),
-            'find-existing',
-            ...(record?.formed === true ? ['joining'] : []),
-          ],
-          {
-            // No `group`, because a rebuilt host lacks the redis group but may still have its data disk.
-            reads: 'everything',
-            timeoutMs: QUERY_TIMEOUT_MS,
-            parse: readFound,
-          },
-        ),
-      databases: ({ params }) => queryRedis('server', ['CONFIG', 'GET', 'databases'], params, readDatabases),
-      installation: ({ params, host }) =>
-        askInstallation(engine, (declaredModules(params) ?? []).map(pathOf), packagingOn(host)),
-      limit: ({ params }) =>
-        params.maxMemory === undefined ? ask.file(renamer(engine)(MEMBER_SETTINGS), { parse: readLimit }) : null,
-    },
+    observe: QUERIES,
     decide: ({ params, peers, record, answers }) => {
       if (params.engine !== engine)
         refuse('`engine` must be written in the site, and cannot come from an output', 'bad_params');
-      return decideCluster(params, { peers, record }, answers);
+      return decideCluster(params, { peers, record }, observedFrom(answers));
     },
     order,
     // Clients and members all depend on these, so they cannot be changed one member at a time.

@@ -8,7 +8,7 @@ for setting in "$@"; do
   names="$names ${setting%%[ =]*}"
 done
 # shellcheck disable=SC2086
-reply=$("/usr/local/lib/rolecall/$engine-member" ask server config get $names)
+reply=$(ask_installed server config get $names)
 
 unsynced=0
 [ ! -e "/var/lib/$engine-unsynced" ] || unsynced=1

@@ -1,0 +1,116 @@
+import { type Answers, type Asked, ask, type HostContext, type RedisReply } from '@rolecall/roles';
+import {
+  type Found,
+  parseSentinelMasters,
+  primaryAddress,
+  readDatabases,
+  readFound,
+  readServer,
+  replyFromCli,
+  type Server,
+  type Watched,
+} from './answers.ts';
+import { answersTo, askBatch, type Batch, type Part } from './batch.ts';
+import { readLimit } from './config.ts';
+import { otherEngine, renamer } from './engines.ts';
+import { type Installation, readInstallation } from './installation.ts';
+import { declaredModules, pathOf } from './module-names.ts';
+import type { Observed } from './observed.ts';
+import { packagingOn } from './packaging.ts';
+import type { Params } from './params.ts';
+import { MASTER, MEMBER_SETTINGS } from './paths.ts';
+import { queryScript } from './programs.ts';
+
+type Context = HostContext<Params>;
+
+/** `apt-cache policy` reads all package lists, which is slow on a small host. */
+const SETUP_TIMEOUT_MS = 45_000;
+/** Each of the four requests may take 5 s. */
+const TLS_TIMEOUT_MS = 30_000;
+
+interface Setup {
+  readonly found: Found;
+  readonly installation: Installation;
+}
+
+interface Replies {
+  readonly primary: string;
+  readonly watched: Watched;
+  readonly server: Server;
+  readonly databases: number;
+}
+
+interface Request<T> {
+  readonly to: 'server' | 'sentinel';
+  readonly words: readonly string[];
+  readonly parse: (reply: RedisReply) => T | undefined;
+}
+
+const REQUESTS: { readonly [Name in keyof Replies]: Request<Replies[Name]> } = {
+  primary: { to: 'sentinel', words: ['SENTINEL', 'GET-MASTER-ADDR-BY-NAME', MASTER], parse: primaryAddress },
+  watched: { to: 'sentinel', words: ['SENTINEL', 'MASTERS'], parse: (reply) => parseSentinelMasters(reply, MASTER) },
+  server: { to: 'server', words: ['INFO'], parse: readServer },
+  databases: { to: 'server', words: ['CONFIG', 'GET', 'databases'], parse: readDatabases },
+};
+
+/** The agent sends these requests itself, without starting a process. Its client does not support TLS. */
+const inPlaintext =
+  <T>({ to, words, parse }: Request<T>) =>
+  ({ params: { tls, port, sentinel, password } }: Context): Asked<T> | null =>
+    tls ? null : ask.redis(words, { port: to === 'server' ? port : sentinel.port, password, parse });
+
+function overTls({ params: { engine, tls } }: Context): Asked<Batch<Replies>> | null {
+  if (!tls) return null;
+  const part = <T>({ to, words, parse }: Request<T>): Part<T> => ({
+    argv: ['sh', '-c', queryScript(engine), 'query', to, ...words],
+    parse: (output) => parse(replyFromCli(output, words[0] === 'INFO')),
+  });
+  const { primary, watched, server, databases } = REQUESTS;
+  return askBatch<Replies>(
+    { primary: part(primary), watched: part(watched), server: part(server), databases: part(databases) },
+    { group: engine, timeoutMs: TLS_TIMEOUT_MS },
+  );
+}
+
+function setup({ params, host, record }: Context): Asked<Batch<Setup>> {
+  const { engine } = params;
+  const { findExisting, installation } = packagingOn(host).scripts;
+  const mode = record?.formed === true ? ['joining'] : [];
+  const modules = (declaredModules(params) ?? []).map(pathOf);
+  return askBatch<Setup>(
+    {
+      found: { argv: ['sh', '-c', findExisting(engine), 'find-existing', ...mode], parse: readFound },
+      installation: {
+        argv: ['sh', '-c', installation(engine), 'installation', otherEngine(engine), ...modules],
+        parse: readInstallation,
+      },
+    },
+    // No `group`, because a rebuilt host lacks the redis group but may still have its data disk.
+    { reads: 'everything', timeoutMs: SETUP_TIMEOUT_MS },
+  );
+}
+
+/** The role's `observe` queries. */
+export const QUERIES = {
+  primary: inPlaintext(REQUESTS.primary),
+  watched: inPlaintext(REQUESTS.watched),
+  server: inPlaintext(REQUESTS.server),
+  databases: inPlaintext(REQUESTS.databases),
+  overTls,
+  setup,
+  limit: ({ params: { engine, maxMemory } }: Context): Asked<number> | null =>
+    maxMemory === undefined ? ask.file(renamer(engine)(MEMBER_SETTINGS), { parse: readLimit }) : null,
+};
+
+type Results = Replies & { readonly overTls: Batch<Replies>; readonly setup: Batch<Setup>; readonly limit: number };
+
+/** Unpacks the batches in the results of `QUERIES`. */
+export const observedFrom = (answers: { readonly [Name in keyof Results]: Answers<Results[Name]> }): Observed => ({
+  primary: { ...answers.primary, ...answersTo(answers.overTls, 'primary') },
+  watched: { ...answers.watched, ...answersTo(answers.overTls, 'watched') },
+  server: { ...answers.server, ...answersTo(answers.overTls, 'server') },
+  databases: { ...answers.databases, ...answersTo(answers.overTls, 'databases') },
+  found: answersTo(answers.setup, 'found'),
+  installation: answersTo(answers.setup, 'installation'),
+  limit: answers.limit,
+});

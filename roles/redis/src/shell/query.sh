@@ -1,0 +1,3 @@
+#!/bin/sh
+# usage: query server|sentinel ARG…
+ask_installed "$@"
