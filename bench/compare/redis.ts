@@ -14,12 +14,12 @@ const USAGE = `npm run bench:redis -- [--commit COMMIT] [--runs N] [--idle SECON
 
 Run as root. Applies examples/redis to three new hosts with this clone and with another commit, in turns. Compares the
 first apply, the no-op, and the resident memory of the idle agents.
-  --commit COMMIT  the other version (default efc4cbca, which is 0.2.0)
+  --commit COMMIT  the other version (default 090b9792, which is 0.3.0)
   --runs N         first applies of each version (default 3)
   --idle SECONDS   how long the agents are idle before their memory is read (default 10)`;
 
 const options = optionsOf(USAGE, {
-  commit: { type: 'string', default: 'efc4cbca' },
+  commit: { type: 'string', default: '090b9792' },
   runs: { type: 'string', default: '3' },
   idle: { type: 'string', default: '10' },
 });
