@@ -7,10 +7,10 @@ import { targetsByJob } from './targets.ts';
 
 type Section = Readonly<Record<string, unknown>>;
 
-/** A scrape job and its number of known targets: those from other roles, and Prometheus itself. */
+/** A scrape job and the addresses of its known targets: those from other roles, and Prometheus itself. */
 interface Job {
   readonly section: Section;
-  readonly known: number;
+  readonly known: readonly string[];
 }
 
 const listIn = (of: unknown, name: string): readonly unknown[] => {
@@ -22,7 +22,7 @@ const listIn = (of: unknown, name: string): readonly unknown[] => {
 function job(name: string, targets: readonly string[], overrides: Section = {}): Job {
   const configs = [...listIn(overrides, 'static_configs'), ...(targets.length === 0 ? [] : [{ targets }])];
   const section = { job_name: name, ...overrides, ...(configs.length === 0 ? {} : { static_configs: configs }) };
-  return { section, known: targets.length };
+  return { section, known: targets };
 }
 
 /** Returns all scrape jobs. Includes a `prometheus` job that scrapes the server itself, unless the site defines one. */
@@ -40,7 +40,13 @@ function jobsOf({ scrape, jobs }: Params, { address, port, prefix }: Web): reado
 
 /** Returns the minimum number of targets. Targets that the site's own jobs list or discover are not counted. */
 export const targetsOf = (params: Params, web: Web): number =>
-  jobsOf(params, web).reduce((sum, { known }) => sum + known, 0);
+  jobsOf(params, web).reduce((sum, { known }) => sum + known.length, 0);
+
+/** Returns the known targets as JOB=URL. The URLs are right only if the site has no jobs of its own. */
+export const targetUrlsOf = (params: Params, web: Web): readonly string[] =>
+  jobsOf(params, web).flatMap(({ section, known }) =>
+    known.map((address) => `${section.job_name}=http://${address}${section.metrics_path ?? '/metrics'}`),
+  );
 
 /** Returns the sections other than `global` and `scrape_configs`, from `settings`, `rules` and `alertmanagers`. */
 function sections({ settings, rules, alertmanagers }: Params): Section {

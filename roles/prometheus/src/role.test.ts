@@ -118,6 +118,36 @@ describe('prometheus role', () => {
     expect(call({ call: 'judge', ...on, probe: 'probe', answer })).toEqual(judged);
   });
 
+  describe('before the first scrape', () => {
+    const directOf = (params: object, more: object = {}) =>
+      (call({ call: 'clusterProbe', ...on, params: paramsOf(params), ...more }) as { argv: string[] }).argv.slice(5);
+
+    test('tests its targets directly', () => {
+      expect(directOf({ settings: { global: { external_labels: { site: 'a' } } } })).toEqual([
+        'prometheus=http://127.0.0.1:9090/metrics',
+        'node=http://10.0.0.1:9100/metrics',
+        'node=http://10.0.0.2:9100/metrics',
+        'redis=http://10.0.0.2:9121/metrics',
+      ]);
+    });
+
+    test.each([
+      ['TLS', { jobs: [{ job_name: 'node', scheme: 'https' }] }],
+      ['credentials', { jobs: [{ job_name: 'shop', basic_auth: { username: 'a' } }] }],
+      ['jobs in other files', { settings: { scrape_config_files: ['/etc/prometheus/jobs.yml'] } }],
+      ['a limit', { settings: { global: { sample_limit: 10 } } }],
+      ['a short timeout', { interval: '1s' }],
+      ['many targets', { scrape: [Array.from({ length: 50 }, (_, index) => target('node', `10.0.1.${index}`))] }],
+    ])('awaits a scrape if the site has %s', (_, params) => {
+      expect(directOf(params)).toEqual([]);
+    });
+
+    test('awaits a scrape before another running server may restart', () => {
+      const pair = [...peers, { ...peers[0], name: 'mon-2' }];
+      expect(directOf({}, { peers: pair, record: { founder: 'mon', formed: true } })).toEqual([]);
+    });
+  });
+
   test('merges role targets into a site job of the same name', () => {
     const jobs = [{ job_name: 'redis', scrape_interval: '1m' }];
     const others = [[target('prometheus', '10.0.0.9', 9090)]];

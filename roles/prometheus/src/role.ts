@@ -22,13 +22,15 @@ import type Status from './host/status.program.ts';
 import { type Params, params } from './params.ts';
 import { CONFIG, DEFAULTS, OWN_UNIT, RULES } from './paths.ts';
 import { isReady } from './ready.ts';
-import { checkTargetsScraped } from './up.ts';
+import { checkTargetsScraped, directTargets } from './up.ts';
 
 const status = hostProgram<typeof Status>('prometheus-status', new URL('./host/status.program.ts', import.meta.url));
 const endpointOf = ({ address, port, prefix }: Web): readonly string[] => [address, `${port}`, prefix];
 
 /** The cluster probe is skipped if the scrape interval is longer than this. */
 const MAX_WAIT_MS = 60_000;
+/** Covers two requests to the server, and the direct tests. */
+const TARGETS_TIMEOUT_MS = 15_000;
 
 interface Context {
   readonly params: Params;
@@ -132,7 +134,13 @@ export const prometheus = defineRole({
     const web = webFor(context);
     if (web.guarded || context.params.interval > MAX_WAIT_MS) return null;
     const targets = targetsOf(context.params, web);
-    return status.ask('targets', { args: endpointOf(web), until: (answer) => checkTargetsScraped(answer, targets) });
+    // Running servers take turns, and the next may restart only once this one really scrapes again.
+    const takesTurns = context.record?.formed === true && context.peers.length > 1;
+    return status.ask('targets', {
+      args: [...endpointOf(web), ...(takesTurns ? [] : directTargets(context.params, web))],
+      timeoutMs: TARGETS_TIMEOUT_MS,
+      until: (answer) => checkTargetsScraped(answer, targets),
+    });
   },
   outputs: (context) => ({ address: context.host.address, port: webFor(context).port }),
 });

@@ -1,5 +1,27 @@
 import { diagnostic, passWithWarning, type RawAnswers, type Warning } from '@rolecall/roles';
-import { MAX_LISTED } from './host/limits.ts';
+import { targetUrlsOf } from './config.ts';
+import type { Web } from './flags.ts';
+import { DIRECT_TIMEOUT_MS, MAX_LISTED } from './host/limits.ts';
+import type { Params } from './params.ts';
+
+/** Each attempt of the probe requests all of these targets at once. */
+const MAX_DIRECT = 50;
+/** The keys of `global` that do not affect whether a scrape succeeds. Others set timeouts, limits and formats. */
+const NEUTRAL_GLOBALS = ['evaluation_interval', 'external_labels', 'query_log_file'];
+
+/**
+ * Returns all targets as JOB=URL if a plain request can replace their first scrape, and otherwise none. The site's
+ * own jobs may use TLS, credentials, relabeling or discovery.
+ */
+export function directTargets(params: Params, web: Web): readonly string[] {
+  const { jobs, settings, interval } = params;
+  const hasOwnJobs = jobs.length > 0 || 'scrape_config_files' in settings;
+  const hasOwnRules = Object.keys(settings.global ?? {}).some((name) => !NEUTRAL_GLOBALS.includes(name));
+  // A scrape times out after one interval at the latest.
+  if (hasOwnJobs || hasOwnRules || interval < DIRECT_TIMEOUT_MS) return [];
+  const targets = targetUrlsOf(params, web);
+  return targets.length > MAX_DIRECT ? [] : targets;
+}
 
 /**
  * Checks that at least `targets` targets have been scraped. A target that is down only causes a warning, because
