@@ -18,16 +18,6 @@ export function ownModules(): readonly string[] {
   return found;
 }
 
-/** Our packages that sites import. They are not type-checked with the site, since they are checked when built. */
-const LIBRARIES = ['protocol', 'resources', 'roles', 'ansible'];
-
-/** Returns the real paths of this installation's libraries. */
-export const libraryFolders = (): readonly string[] =>
-  ownModules()
-    .flatMap((dir) => LIBRARIES.map((name) => join(dir, '@rolecall', name)))
-    .filter((dir) => existsSync(dir))
-    .map((dir) => realpathSync(dir));
-
 /** Returns the real paths of all our packages, including the bundled roles. */
 export const packageFolders = (): readonly string[] =>
   ownModules()
@@ -55,9 +45,10 @@ function entryPoints(name: string, dir: string): readonly (readonly [string, rea
   const file = join(dir, 'package.json');
   if (!existsSync(file)) return [];
   const { exports = {} } = JSON.parse(readFileSync(file, 'utf8')) as { exports?: Record<string, unknown> };
+  const real = realpathSync(dir);
   return Object.entries(exports).flatMap(([path, target]) => {
     const typesFile = declaredIn(target);
-    return typesFile === undefined ? [] : [[`${name}${path.slice(1)}`, [join(realpathSync(dir), typesFile)]] as const];
+    return typesFile === undefined ? [] : [[`${name}${path.slice(1)}`, [join(real, typesFile)]] as const];
   });
 }
 

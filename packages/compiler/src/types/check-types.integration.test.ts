@@ -2,6 +2,7 @@ import { mkdtempSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:
 import { tmpdir } from 'node:os';
 import { join, relative } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
+import { jest } from '@jest/globals';
 import { checkTypes } from './check-types.ts';
 import { Compiler } from './compiler.ts';
 import { findingOf } from './finding.ts';
@@ -52,6 +53,26 @@ describe('type-checking a site without package.json or node_modules', () => {
     writeFileSync(site(), siteWith("text: 'x'").replace('\n', "\nimport './role.ts';\n"));
     writeFileSync(join(dir, 'role.ts'), "export const port: number = 'x';\n");
     expect(await checkTypes(site())).toMatchObject([{ code: 'TS2322', at: { line: 1, column: 14 } }]);
+  });
+
+  async function checkedFiles(path: string): Promise<readonly unknown[]> {
+    using ask = jest.spyOn(Compiler.prototype, 'ask');
+    expect(await checkTypes(path)).toEqual([]);
+    return ask.mock.calls.flatMap(([method, params]) =>
+      method === 'getSemanticDiagnostics' ? (params as { file: string }).file : [],
+    );
+  }
+
+  test("checks a bundled role's parameters, but not its sources", async () => {
+    writeFileSync(site(), "import '@rolecall/redis';");
+    expect(await checkedFiles(site())).toEqual([site()]);
+    writeFileSync(site(), "import { redis } from '@rolecall/redis';\nredis.on('db-1', { maxMemroy: 1 });");
+    expect(await checkTypes(site())).toMatchObject([{ message: expect.stringContaining('maxMemroy') }]);
+  });
+
+  test('checks a site that is inside one of our packages', async () => {
+    const path = join(import.meta.dirname, '../../../controller/src/testing/sites/versions.ts');
+    expect(await checkedFiles(path)).toContain(path);
   });
 
   test("allows Node's file system API", async () => {

@@ -31,7 +31,7 @@ export async function checkSource(site: string, looks?: StatCache): Promise<Chec
   const config = configFile(path);
   // Imported lazily, because a cached site does not need the compiler.
   const { findErrors } = await import('./find-errors.ts');
-  const { files, ...checked } = await findErrors(config, from);
+  const { files, ...checked } = await findErrors(config, path, from);
   cache.keep([...files, ...packagesOf(files), ...modulesFolders(dirname(path))], started, checked);
   return checked;
 }

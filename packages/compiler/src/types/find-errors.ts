@@ -1,6 +1,7 @@
+import { realpathSync } from 'node:fs';
 import type { Finding } from '@rolecall/protocol';
 import type { SourceWarning } from '@rolecall/protocol/source-warning';
-import { libraryFolders, packageFolders } from '../bundle/installation.ts';
+import { packageFolders } from '../bundle/installation.ts';
 import { Compiler } from './compiler.ts';
 import { findWarnings } from './find-warnings.ts';
 import { type Diagnostic, findingOf, sourceAt } from './finding.ts';
@@ -19,16 +20,18 @@ export interface Errors {
 }
 
 /**
- * Type-checks a project's modules, except declaration files and our own libraries. Those make up most of a site's
- * program and were checked when they were built.
+ * Type-checks a project's modules, except declaration files and our own packages. Those make up most of a site's
+ * program and were checked when they were built. A package that contains `site` is checked.
  */
-export async function findErrors(config: string, from: string): Promise<Errors> {
+export async function findErrors(config: string, site: string, from: string): Promise<Errors> {
   using compiler = new Compiler(from);
   const project = await Project.open(compiler, config);
   const files = await project.ask<readonly string[]>('getSourceFileNames');
   const ask = async (method: string, file?: string): Promise<readonly Diagnostic[]> =>
     (await project.ask<readonly Diagnostic[] | null>(method, { file })) ?? [];
-  const modules = files.filter((file) => !/\.(d\.[cm]?ts|json)$/.test(file)).filter(isOutside(libraryFolders()));
+  const packages = packageFolders();
+  const trusted = packages.filter((folder) => !realpathSync(site).startsWith(`${folder}/`));
+  const modules = files.filter((file) => !/\.(d\.[cm]?ts|json)$/.test(file)).filter(isOutside(trusted));
   const found = await Promise.all([
     ask('getConfigFileParsingDiagnostics'),
     ask('getProgramDiagnostics'),
@@ -36,7 +39,7 @@ export async function findErrors(config: string, from: string): Promise<Errors> 
   ]);
   const errors = found.flat().filter(({ category }) => category === ERROR);
   if (errors.length > 0) return { findings: await explainAll(project, errors, from), warnings: [], files };
-  const editable = modules.filter((file) => !file.includes('/node_modules/')).filter(isOutside(packageFolders()));
+  const editable = modules.filter((file) => !file.includes('/node_modules/')).filter(isOutside(packages));
   return { findings: [], warnings: await warningsIn(project, editable, from), files };
 }
 

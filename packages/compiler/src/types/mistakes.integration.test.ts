@@ -18,7 +18,7 @@ async function check(lines: readonly string[]): Promise<Errors> {
   try {
     writeFileSync(join(dir, 'site.ts'), [PREAMBLE, ...lines.map((line) => `void (() => { ${line} });`)].join('\n'));
     writeFileSync(join(dir, 'tsconfig.json'), JSON.stringify(configFor(join(dir, 'site.ts'))));
-    return await findErrors(join(dir, 'tsconfig.json'), dir);
+    return await findErrors(join(dir, 'tsconfig.json'), dir, dir);
   } finally {
     rmSync(dir, { recursive: true });
   }
