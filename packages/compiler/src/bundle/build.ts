@@ -2,7 +2,7 @@ import { basename, dirname, join, relative, resolve } from 'node:path';
 import type { Finding } from '@rolecall/protocol';
 import type { SourceWarning } from '@rolecall/protocol/source-warning';
 import type { GivenParameters } from '@rolecall/roles/evaluator';
-import type { BuildFailure, Message, Plugin } from 'esbuild';
+import type { BuildFailure, ImportKind, Message, Plugin, ResolveResult } from 'esbuild';
 import type { Archive } from './archive.ts';
 import { confineImports } from './confine.ts';
 import { readsEnvironment } from './empty-environment.ts';
@@ -142,13 +142,18 @@ const programAt = (path: string, size: SiteSize) =>
 const fromOwnInstallation = ({ byModule }: Library): Plugin => ({
   name: 'from-own-installation',
   setup(build) {
+    // Each call of `build.resolve` reads the directories and package.json files again.
+    const results = new Map<string, Promise<ResolveResult>>();
+    const resolveOnce = (path: string, kind: ImportKind, resolveDir: string): Promise<ResolveResult> => {
+      const key = JSON.stringify([path, kind, resolveDir]);
+      const result = results.get(key) ?? build.resolve(path, { resolveDir, kind, pluginData: 'tried' });
+      results.set(key, result);
+      return result;
+    };
     build.onResolve({ filter: BUNDLED_PACKAGES }, async ({ path, resolveDir, kind, pluginData }) => {
       if (pluginData === 'tried') return undefined;
-      const local = await build.resolve(path, { resolveDir, kind, pluginData: 'tried' });
-      const found =
-        local.errors.length === 0
-          ? local
-          : await build.resolve(path, { resolveDir: ownFolder, kind, pluginData: 'tried' });
+      const local = await resolveOnce(path, kind, resolveDir);
+      const found = local.errors.length === 0 ? local : await resolveOnce(path, kind, ownFolder);
       if (found.errors.length > 0) return undefined;
       const file = byModule[found.path];
       return file === undefined ? found : { path: `./${LIBRARY}/${file}`, external: true };
