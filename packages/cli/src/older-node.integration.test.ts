@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process';
-import { copyFileSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { copyFileSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
@@ -32,6 +32,11 @@ test('delegates to the bundled Node when started with an older one', () => {
     status: 3,
     stdout: 'plan\n',
   });
+});
+
+test('starts the bundled Node only once for a command that succeeds', () => {
+  expect(controller(`echo started >> ${dir}/starts`).status).toBe(0);
+  expect(readFileSync(join(dir, 'starts'), 'utf8')).toBe('started\n');
 });
 
 test('names the package to install if the bundled Node is missing a library', () => {

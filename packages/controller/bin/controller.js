@@ -21,15 +21,20 @@ if (major >= 26) {
     );
     process.exit(1);
   }
-  // Check that it starts, because the loader's own error does not say what to install.
-  const check = spawnSync(node, ['--version'], { encoding: 'utf8' });
-  if (check.status !== 0) {
-    const reason = check.error?.message ?? check.stderr.trim();
+  const child = spawn(node, [fileURLToPath(import.meta.url), ...process.argv.slice(2)], { stdio: 'inherit' });
+  for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, () => child.kill(signal));
+  const failToStart = (reason) => {
     console.error(`error: the bundled Node failed to start: ${reason}`);
     if (reason.includes('libatomic.so.1')) console.error('  apt-get install libatomic1');
     process.exit(1);
-  }
-  const child = spawn(node, [fileURLToPath(import.meta.url), ...process.argv.slice(2)], { stdio: 'inherit' });
-  for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, () => child.kill(signal));
-  child.on('exit', (code, signal) => process.exit(signal ? 130 : (code ?? 1)));
+  };
+  child.on('error', (error) => failToStart(error.message));
+  child.on('exit', (code, signal) => {
+    if (code === 0) process.exit(0);
+    // Check that Node starts at all, because the loader's own error does not say what to install.
+    const check = spawnSync(node, ['--version'], { encoding: 'utf8' });
+    // A second Ctrl-C can interrupt the check.
+    if (check.status !== 0 && check.signal !== 'SIGINT') failToStart(check.error?.message ?? check.stderr.trim());
+    process.exit(signal ? 130 : (code ?? 1));
+  });
 }
