@@ -3,6 +3,7 @@ import type { Sha256 } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import type { Services } from '../contract/services.ts';
 import { openEvaluations } from '../store/content/evaluations.ts';
+import { createdOf, openRuns } from '../store/runs/runs.ts';
 import { storeHostPrograms } from './catalog/host-programs.ts';
 import { type Evaluator, openEvaluator } from './evaluator/evaluator.ts';
 import { type LazyEvaluator, lazyEvaluator } from './evaluator/lazy-evaluator.ts';
@@ -35,7 +36,8 @@ export function openPlanDeps(services: Services): PlanDeps & { close(): Promise<
       async open() {
         const content = await contentOf(services, bundle);
         programs = await storeHostPrograms(services.blobs, content);
-        return openBundle(content, { root: join(services.data, 'bundles'), evaluations });
+        const isInRun = () => hasOpenRun(services, bundle);
+        return openBundle(content, { root: join(services.data, 'bundles'), evaluations, isInRun });
       },
     });
   };
@@ -57,6 +59,11 @@ export function openPlanDeps(services: Services): PlanDeps & { close(): Promise<
       await Promise.all([...open.values()].map((evaluator) => evaluator.close()));
     },
   };
+}
+
+async function hasOpenRun({ database }: Services, bundle: Sha256): Promise<boolean> {
+  for (const { run } of await openRuns(database)) if ((await createdOf(database, run))?.bundle === bundle) return true;
+  return false;
 }
 
 /** @throws ControllerError `no_bundle` */

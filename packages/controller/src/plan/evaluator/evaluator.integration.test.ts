@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, rmSync } from 'node:fs';
+import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -69,6 +69,16 @@ describe('an evaluator', () => {
   afterEach(async () => {
     await open?.close();
     rmSync(root, { recursive: true, force: true });
+  });
+
+  test('replaces processes that were killed while they were idle', async () => {
+    const evaluator = start('return { host: q.host };');
+    await evaluator.ask(call);
+    const pids = spawnSync('pgrep', ['-f', root], { encoding: 'utf8' }).stdout.match(/\d+/g) ?? [];
+    expect(pids).toHaveLength(2);
+    for (const pid of pids) process.kill(Number(pid), 'SIGKILL');
+    while (pids.some((pid) => existsSync(`/proc/${pid}`))) await sleep(10);
+    expect(await evaluator.ask({ ...call, host: 'b' as HostName })).toEqual({ host: 'b' });
   });
 
   test('returns a result and caches it', async () => {

@@ -19,6 +19,7 @@ import type { Evaluations } from '../../store/content/evaluations.ts';
 import { Batches } from './batches.ts';
 import { describeEnd, refusal } from './exit-reason.ts';
 import { fillUse } from './fill-use.ts';
+import { IdleTimer } from './idle-timer.ts';
 import { LIMITS, type Limits } from './limits.ts';
 import { mapSources } from './map-sources.ts';
 import { codeOf, withPinnedHosts } from './pinned-hosts.ts';
@@ -37,6 +38,14 @@ export interface Evaluator {
   close(): Promise<void>;
 }
 
+interface EvaluatorDeps {
+  readonly root: string;
+  readonly evaluations: Evaluations;
+  readonly limits?: Partial<Limits>;
+  /** Returns whether an unfinished run uses this bundle. */
+  readonly isInRun?: () => Promise<boolean>;
+}
+
 /** Two batches are in flight. Other calls are queued, so that the pipe does not buffer many copies of a fleet's facts. */
 const BATCH_SIZE = 4;
 
@@ -44,14 +53,8 @@ const BATCH_SIZE = 4;
  * Opens a bundle for evaluation. Two processes are started on the first cache miss. Both answer every call, and the
  * site is rejected if their results differ.
  */
-export function openEvaluator(
-  content: Uint8Array,
-  deps: { readonly root: string; readonly evaluations: Evaluations; readonly limits?: Partial<Limits> },
-): Evaluator {
-  return new TwoProcesses(decodeArchive(content), hashOf(content), deps.root, deps.evaluations, {
-    ...LIMITS,
-    ...deps.limits,
-  });
+export function openEvaluator(content: Uint8Array, deps: EvaluatorDeps): Evaluator {
+  return new TwoProcesses(decodeArchive(content), hashOf(content), deps);
 }
 
 class TwoProcesses implements Evaluator {
@@ -65,19 +68,20 @@ class TwoProcesses implements Evaluator {
   readonly #places: SourceLocations;
   readonly #inFlight = new Map<Sha256, Promise<Json>>();
   readonly #batches = new Batches(BATCH_SIZE);
+  readonly #idle: IdleTimer;
   #busy = 0;
   #pair: readonly [EvaluatorProcess, EvaluatorProcess] | undefined;
-  #idle: NodeJS.Timeout | undefined;
   /** Where each use and its role are declared. Filled in by the `site` call. */
   #uses: ReadonlyMap<string, { readonly use: Source; readonly role: Source }> = new Map();
 
-  constructor(archive: Archive, bundle: Sha256, root: string, known: Evaluations, limits: Limits) {
+  constructor(archive: Archive, bundle: Sha256, { root, evaluations, limits, isInRun }: EvaluatorDeps) {
     this.#archive = archive;
     this.bundle = bundle;
     this.#code = archive.enrolled === undefined ? bundle : codeOf(archive);
     this.#root = root;
-    this.#cache = known;
-    this.#limits = limits;
+    this.#cache = evaluations;
+    this.#limits = { ...LIMITS, ...limits };
+    this.#idle = new IdleTimer(this.#limits, isInRun);
     this.#places = new SourceLocations(archive);
   }
 
@@ -114,7 +118,7 @@ class TwoProcesses implements Evaluator {
   }
 
   async close(): Promise<void> {
-    clearTimeout(this.#idle);
+    this.#idle.cancel();
     const pair = this.#pair ?? [];
     this.#pair = undefined;
     await Promise.all(pair.map((worker) => worker.close()));
@@ -129,13 +133,15 @@ class TwoProcesses implements Evaluator {
   }
 
   async #inBatch<T>(work: () => Promise<T>): Promise<T> {
+    // A process that was killed while it was idle is not the site's fault.
+    if (this.#busy === 0 && this.#pair?.some(({ ended }) => ended)) void this.close();
     this.#busy++;
-    clearTimeout(this.#idle);
+    this.#idle.cancel();
     try {
       return await this.#batches.add(work);
     } finally {
       this.#busy--;
-      if (this.#busy === 0) this.#idle = setTimeout(() => void this.close(), this.#limits.idleMs).unref();
+      if (this.#busy === 0) this.#idle.start(() => void this.close());
     }
   }
 

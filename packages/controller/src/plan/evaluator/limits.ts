@@ -14,6 +14,8 @@ export interface Limits {
   readonly lineBytes: number;
   /** Idle time after which a process is stopped. */
   readonly idleMs: number;
+  /** The same during a run of the site, which would otherwise wait for new processes after each slow step. */
+  readonly idleInRunMs: number;
 }
 
 export const LIMITS: Limits = {
@@ -24,4 +26,5 @@ export const LIMITS: Limits = {
   residentMiB: 1024,
   lineBytes: 16 * 1024 * 1024,
   idleMs: 5_000,
+  idleInRunMs: 180_000,
 };
