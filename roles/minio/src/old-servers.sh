@@ -36,7 +36,7 @@ check() {
   for name in $(printf '%s\n' "$environment" | grep -oE '^MINIO_\w+' | grep -vxE "MINIO_($covered)"); do
     [ "$(printf '%s\n' "$environment" | last_value "$name")" = "$(env | last_value "$name")" ] || lost="$lost $name"
   done
-  [ -z "$lost" ] || die "$1 has settings that the site lacks or changes:$lost. Copy them to \`settings\`, and apply again."
+  [ -z "$lost" ] || die "$1 has settings that the site lacks or changes:$lost. It is still serving. Copy them from its environment file (see \"systemctl cat $1\") to \`settings\`, and apply again."
 }
 
 # `retire` changes the account's home, which usermod refuses while the account has a process outside of containers.

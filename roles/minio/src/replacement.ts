@@ -81,7 +81,9 @@ export function findReplaced(
   const hasOldServers = Object.keys(retires).length > 0;
   for (const { name } of hasOldServers || !isFormed ? peers : []) {
     if ((answers.found[name]?.is ?? 'unknown') === 'unknown')
-      refuse(`cannot look for old MinIO servers on ${name}: a take-over needs all hosts online`);
+      refuse(
+        `cannot look for old MinIO servers on ${name}: a take-over needs all hosts online. Bring it back, and apply again`,
+      );
     if (hasOldServers && answers.place[name]?.is !== 'value')
       refuse(`${name} has no MinIO data on its first drive: declare exactly the hosts of the old cluster`);
   }
