@@ -3,7 +3,7 @@ import { lap, takeLaps, untimed } from './stopwatch.ts';
 
 afterEach(() => jest.restoreAllMocks());
 
-test('adds up laps with the same name, and leaves out prompts', async () => {
+test('adds up laps with the same name, and omits prompts', async () => {
   const now = jest.spyOn(performance, 'now').mockReturnValue(10);
   lap('start-up');
   now.mockReturnValue(30);

@@ -89,7 +89,7 @@ export const RunEvent = z.discriminatedUnion('event', [
     review: ReviewMode.optional(),
     /** The warnings that the site accepts. */
     acceptWarnings: Acceptances.optional(),
-    /** Where the command that started this apply had spent its time, in order. Prompts are not counted. */
+    /** The steps of the command before it started this apply, in order. Prompts are not counted. */
     commandSteps: z.array(CommandStep).optional(),
   }),
   /** Noteworthy preflight findings, from before anything was changed. */

@@ -9,7 +9,7 @@ const MIN_STEP_MS = 100;
 const seconds = (ms: number): string => `${(ms / 1_000).toFixed(1)}s`;
 
 export interface Timings extends CriticalPath {
-  /** What the command did before the run. `totalMs` and `startMs` do not include it. */
+  /** The steps of the command before the run. `totalMs` and `startMs` do not include it. */
   readonly commandSteps?: readonly CommandStep[] | undefined;
 }
 

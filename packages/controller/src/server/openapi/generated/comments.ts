@@ -1016,7 +1016,7 @@ export const COMMENTS: Readonly<Record<string, string>> = {
   "RunEvent/created/overrideWindow": "The operator's reason for ignoring maintenance windows and freezes.",
   "RunEvent/created/parameters": "The site's parameters, as entered.",
   "RunEvent/created/acceptWarnings": "The warnings that the site accepts.",
-  "RunEvent/created/commandSteps": "Where the command that started this apply had spent its time, in order. Prompts are not counted.",
+  "RunEvent/created/commandSteps": "The steps of the command before it started this apply, in order. Prompts are not counted.",
   "RunEvent/preflight": "Noteworthy preflight findings, from before anything was changed.",
   "RunEvent/decided": "The result of `decide` for one use, based on the live system and the cluster record. `founding` is true if there was no record.",
   "RunEvent/graph": "The run's nodes and their dependencies. A later `graph` event adds the jobs of uses that weren't known at planning time.",
