@@ -20,10 +20,10 @@ const daemon = (name: string) => ({
     postinst: `[ ! -e /root/broken ] && systemctl enable ${name}.service && deb-systemd-invoke start ${name}.service`,
   },
 });
-/** Starts a service in a way that its scripts do not reveal. */
 const TOOL = {
-  ...{ name: 'tool', version: '1', files: { 'usr/lib/tool': 'deb-systemd-invoke start other.service' } },
-  scripts: { preinst: '[ ! -e /root/slow ] || { rm /root/slow; sleep 600; }', postinst: 'sh /usr/lib/tool' },
+  name: 'tool',
+  version: '1',
+  scripts: { preinst: '[ ! -e /root/slow ] || { rm /root/slow; sleep 600; }' },
 };
 
 let fleet: Fleet;
@@ -44,8 +44,7 @@ beforeAll(async () => {
       '/etc/systemd/system/mirror.service',
       UNIT.replace('/bin/sleep infinity', '/opt/rolecall/current/node /root/mirror.cjs'),
     );
-    await host.writeFile('/etc/systemd/system/other.service', UNIT.replace('multi-user', 'rescue'));
-    await out(host, 'sh', '-c', 'systemctl enable other && systemctl enable --now mirror');
+    await out(host, 'systemctl', 'enable', '--now', 'mirror');
     await offerPackages(host, [
       ...['daemon', 'eager'].map(daemon),
       TOOL,
@@ -61,19 +60,30 @@ beforeAll(async () => {
 
 afterAll(() => fleet?.remove(), 120_000);
 
-longTest(
-  'installs in one transaction without starting anything, warns after a failure, and can roll it back',
-  async () => {
-    const output = await failureOf(fleet, ...apply('packages=daemon+tool+eager'));
-    expect(output).toMatch(/daemon: was prepared, but not applied: installed daemon /);
-    expect(output).not.toMatch(/eager: was prepared/);
-    expect(await installed()).toEqual(Array(2).fill('daemon=1 lib=1 tool=1'));
-    expect(await sh('a', 'grep ^Install /var/log/apt/history.log | tail -1')).toMatch(/(?=.*daemon)(?=.*tool)/);
-    expect(await onBoth('systemctl show -P ActiveState daemon')).toEqual(['inactive', 'inactive']);
-    await outputOf(fleet, 'rollback', runIn(output), '-y');
-    expect(await installed()).toEqual(['lib=1', 'lib=1']);
-  },
-);
+/** Returns what an apply installs while the database fails, and then rolls that back. */
+async function installedEarly(...args: string[]): Promise<string[]> {
+  const output = await failureOf(fleet, ...args);
+  const packages = await installed();
+  if (output.includes('prepared, but not applied')) await outputOf(fleet, 'rollback', runIn(output), '-y');
+  return packages;
+}
+
+async function applyWithDatabase(...args: string[]): Promise<void> {
+  await sh('db', 'echo pass >/root/verdict');
+  await outputOf(fleet, ...args);
+  await sh('db', 'echo fail >/root/verdict');
+}
+
+longTest('installs on empty hosts, upgrades libraries, warns after a failure, and can roll it back', async () => {
+  const output = await failureOf(fleet, ...apply('packages=daemon+newer+eager'));
+  expect(output).toMatch(/daemon: was prepared, but not applied: installed daemon /);
+  expect(await installed()).toEqual(Array(2).fill('daemon=1 eager=1 lib=3 newer=1'));
+  expect(await onBoth('systemctl show -P ActiveState daemon eager | xargs')).toEqual(Array(2).fill('inactive active'));
+  expect(await onBoth('find /etc -name "*.peers"')).toEqual(['', '']);
+  await outputOf(fleet, 'rollback', runIn(output), '-y');
+  expect(await installed()).toEqual(['lib=1', 'lib=1']);
+  await onBoth('systemctl stop eager; systemctl daemon-reload');
+});
 
 longTest('a power cut during the installation fails no role, and a boot starts no service', async () => {
   const boot = async () => {
@@ -93,31 +103,62 @@ longTest('a power cut during the installation fails no role, and a boot starts n
   expect(await installed()).toEqual(['lib=1', 'lib=1']);
 });
 
-longTest('only downloads a package that needs an upgrade', async () => {
-  await failureOf(fleet, ...apply('packages=newer'));
-  expect(await installed()).toEqual(['lib=1', 'lib=1']);
-  expect(await sh('b', 'ls /var/cache/apt/archives')).toContain('lib_3_all.deb');
+longTest('installs nothing during a freeze, or outside --limit', async () => {
+  expect(await installedEarly(...apply('held=freeze'))).toEqual(['lib=1', 'lib=1']);
+  expect(await installedEarly(...apply(), '--limit', 'db,a')).toEqual(['lib=1 tool=1', 'lib=1']);
 });
 
-longTest('installs nothing during a freeze, behind a canary, or outside --limit', async () => {
-  await failureOf(fleet, ...apply('held=freeze'));
-  expect(await installed()).toEqual(['lib=1', 'lib=1']);
-  await failureOf(fleet, ...apply('held=canary'));
-  expect(await installed()).toEqual(['lib=1 tool=1', 'lib=1']);
-  await failureOf(fleet, ...apply('packages=tool+daemon'), '--limit', 'db,a');
-  expect(await installed()).toEqual(['daemon=1 lib=1 tool=1', 'lib=1']);
+longTest('installs behind a canary only if the role is new and the host runs nothing else', async () => {
+  expect(await installedEarly(...apply('held=canary'))).toEqual(['lib=1 tool=1', 'lib=1']);
+  // The package is in apt's cache by now.
+  await sh('b', 'systemctl stop mirror');
+  expect(await installedEarly(...apply('held=canary'))).toEqual(['lib=1 tool=1', 'lib=1 tool=1']);
+  await applyWithDatabase(...apply('hosts=a'));
+  await sh('a', 'apt-get remove -qq tool');
+  expect(await installedEarly(...apply('held=canary'))).toEqual(['lib=1', 'lib=1']);
+  await sh('b', 'systemctl start mirror');
+  await applyWithDatabase(...apply('packages='));
+});
+
+longTest("installs nothing on a host with the site's data, a service to take over, or a running member", async () => {
+  const onlyOnB = ['lib=1', 'lib=1 tool=1'];
+  await sh('a', 'mkdir /srv/keeper; touch /srv/keeper/rows');
+  expect(await installedEarly(...apply('also=keeper'))).toEqual(onlyOnB);
+  await fleet.host('a').writeFile('/etc/systemd/system/keeper.service', UNIT);
+  await sh('a', 'rm -r /srv/keeper; systemctl start keeper');
+  expect(await installedEarly(...apply('also=keeper'))).toEqual(onlyOnB);
+  await applyWithDatabase(...apply('also=keeper', 'packages='));
+  expect(await installedEarly(...apply('also=keeper'))).toEqual(onlyOnB);
+  expect(await installedEarly(...apply('also=keeper'), '--skip-tags', 'keeper')).toEqual(onlyOnB);
+  await applyWithDatabase(...apply('packages='));
+  await sh('a', 'systemctl stop keeper; rm -f /etc/systemd/system/keeper.service; systemctl daemon-reload');
+});
+
+longTest('runs no command early, and leaves a failed download and a restart for the turn', async () => {
+  const layered = apply('packages=', 'also=layered', `sha256=${hash('sha256', 'extra')}`);
+  const failed = await failureOf(fleet, ...layered);
+  expect(failed).toMatch(/layered: was prepared, but not applied: installed eager; .*404/);
+  expect(failed).not.toMatch(/^failed layered/m);
+  await outputOf(fleet, 'rollback', runIn(failed), '-y');
+  await sh('a', `printf extra >${REPOSITORY}/extra; systemctl stop eager; systemctl daemon-reload`);
+  await failureOf(fleet, ...layered);
+  expect(await sh('a', 'ls -d /opt/extra /root/migrated 2>/dev/null || true')).toBe('/opt/extra');
+  expect((await installed())[0]).toBe('eager=1 lib=1');
+  const invocation = () => sh('a', 'systemctl show -P InvocationID eager');
+  const unconfigured = await invocation();
+  await applyWithDatabase(...layered);
+  expect(await invocation()).not.toBe(unconfigured);
+  await applyWithDatabase(...apply('packages='));
 });
 
 longTest('the next apply completes a failed installation, and starts only the services that should start', async () => {
   await sh('b', 'touch /root/broken');
-  expect(await failureOf(fleet, ...apply('packages=daemon+tool+eager'))).toMatch(/^failed daemon@b/m);
+  expect(await failureOf(fleet, ...apply('packages=daemon+eager'))).toMatch(/installing daemon failed/);
   await sh('b', 'rm /root/broken');
-  await sh('db', 'echo pass >/root/verdict');
-  await outputOf(fleet, ...apply('packages=daemon+tool+eager'));
-  expect(await onBoth('systemctl show -P ActiveState daemon eager other | xargs')).toEqual(
-    Array(2).fill('inactive active active'),
-  );
+  await applyWithDatabase(...apply('packages=daemon+eager'));
+  expect(await onBoth('systemctl show -P ActiveState daemon eager | xargs')).toEqual(Array(2).fill('inactive active'));
   expect(await onBoth('find /etc/systemd -name "rolecall-prepared*"')).toEqual(['', '']);
+  await sh('db', 'echo pass >/root/verdict');
 });
 
 longTest('drains a member only after its downloads, and not at all if they fail', async () => {

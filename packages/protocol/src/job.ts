@@ -25,6 +25,8 @@ export const JobDocument = z.strictObject({
   needsAllMembers: z.literal(true).optional(),
   /** It runs after the members are staged, and before any of them changes. */
   beforeRollout: z.literal(true).optional(),
+  /** The uses that depend on its use do not wait for it. */
+  background: z.literal(true).optional(),
   key: JobKey.nullable(),
   /** A probe for whether the job is done. It runs both before and after the job. */
   done: Ask.nullable(),
@@ -44,6 +46,7 @@ export const JobNode = z.strictObject({
   hosts: z.array(HostName).min(1),
   key: JobKey.nullable(),
   beforeRollout: z.literal(true).optional(),
+  background: z.literal(true).optional(),
   asks: z.boolean(),
   gives: z.boolean(),
   source: Source,

@@ -7,7 +7,7 @@ export const MAX_FRAME_BYTES = 256 * 1024;
 export const MAX_JSON_DEPTH = 32;
 
 /** The oldest and newest protocol revisions that this release supports. */
-export const REVISION = { min: 1, max: 18 } as const;
+export const REVISION = { min: 1, max: 19 } as const;
 
 /** First revision with packs. `packs` isn't sent to older agents. */
 export const REVISION_OF_PACKS = 2;
@@ -137,12 +137,11 @@ export const ANSWERS_TOO_LARGE = 'the answers together are too large for one mes
 /** First revision with the stage `prepare`. */
 export const REVISION_OF_PREPARATION = 14;
 
-/** With these limits, a preparation fits in one message. */
+/** With this limit, a preparation fits in one message. */
 export const MAX_DOWNLOADS = 1_500;
-export const MAX_EARLY_PACKAGES = 500;
 
-/** The number of preparations that a host gets at a time. */
-export const MAX_PREPARATIONS = 16;
+/** First revision in which a preparation can have `install`. */
+export const REVISION_OF_EARLY_INSTALLS = 19;
 
 /** First revision in which agents check for side effects, undo failed restarts, and read settings back. */
 export const REVISION_OF_SIDE_EFFECTS = 15;

@@ -82,8 +82,7 @@ export interface Definition<
   readonly storesData?: boolean;
   /**
    * Declares that the role only sets up its own service: no other role's packages or downloads depend on its files,
-   * accounts or commands. Other roles on its hosts can then be prepared ahead of it, and share its package transaction.
-   * The packages at the start of its `resources` must not depend on its `stage`.
+   * accounts or commands. Other roles on its hosts can then download and install their software ahead of it.
    */
   readonly selfContained?: boolean;
   /**
@@ -132,6 +131,11 @@ export interface Definition<
    * in its `warnings`. `controller patch` holds back the packages in its `patchHolds`, a list of
    * `{ host, packages, reason }`. Its `unverifiedSettings` are the keys of the `settings` parameter that cannot be read
    * back, which plans name when they change. For other parameters, give a path such as `['nodes', 'db-1', 'key']`.
+   *
+   * Two keys speed up a first start, in which none of the role's services exists on any of its hosts. With
+   * `startsTogether: true`, the members start at the same time, without a canary; if the role has an `order`, its first
+   * member still goes first. With `startsWithout: ['backends']`, they do not wait for the roles whose outputs are passed
+   * only under those keys of the parameters, at any depth.
    */
   readonly decide?: (
     context: ClusterContext<z.output<Params>, NetworkedHost> & {

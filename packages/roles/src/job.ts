@@ -33,6 +33,11 @@ interface Common {
    * @default false
    */
   readonly needsAllMembers?: boolean;
+  /**
+   * Lets the roles that depend on this one start without waiting for the job. Its failure still fails the run.
+   * @default false
+   */
+  readonly background?: boolean;
   /** Commands created by `act.command`. They run in order and stop at the first failure. */
   readonly run: readonly Declared<'command'>[];
 }
@@ -70,6 +75,7 @@ export interface Job<Name extends string = string, Output = unknown> {
   readonly on: HostName | null;
   readonly needsAllMembers: boolean;
   readonly beforeRollout: boolean;
+  readonly background?: boolean;
   readonly key: string | null;
   readonly done: Asked<unknown> | null;
   readonly run: readonly Declared<'command'>[];
@@ -126,6 +132,7 @@ function make(name: string, form: JobForm, input: JobInput<unknown>, at: Source)
     on: on === 'one' ? null : (on.host as HostName),
     needsAllMembers: input.needsAllMembers === true,
     beforeRollout: input.beforeRollout === true,
+    background: input.background === true,
     key: checkedKey(input.key, at),
     done: done ?? null,
     run: onceOnly(input.run, at),

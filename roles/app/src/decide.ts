@@ -13,6 +13,7 @@ export interface Decision {
   /** The ref to check out, if the application comes from git. */
   readonly ref: string | null;
   readonly inspected: readonly string[];
+  readonly startsTogether: true;
   /** For each host that has any, the releases in which files were written after their first start. */
   readonly held?: Readonly<Record<string, readonly string[]>>;
 }
@@ -97,6 +98,7 @@ export function decide(use: string, params: Params, answers: Answers<Found>, isN
     ref,
     release: version + buildSuffix(params),
     inspected: found.map(([host]) => host),
+    startsTogether: true,
     ...(held.length > 0 && { held: Object.fromEntries(held) }),
   };
 }

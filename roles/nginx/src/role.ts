@@ -42,8 +42,17 @@ interface Decision {
   /** The output of inspect.sh, for each host that could be inspected. */
   readonly found: Readonly<Record<string, Findings>>;
   readonly warnings: readonly DiagnosticText[];
+  readonly startsTogether: true;
+  readonly startsWithout?: readonly string[];
 }
 type Context = HostContext<Params> & { readonly decided: Decision };
+
+/** A back end, or a role that it depends on, may be what writes such a file. */
+const mayReadOthersFiles = ({ raw, sites }: Params): boolean =>
+  raw !== '' ||
+  Object.values(sites).some(
+    (site) => typeof site.tls === 'object' || [site, ...Object.values(site.locations)].some((part) => part.raw !== ''),
+  );
 
 function decide({
   use,
@@ -63,7 +72,8 @@ function decide({
     ...hiddenDirectiveWarnings(use, options),
     ...found.flatMap(([host, facts]) => hostWarnings(options, host, facts)),
   ];
-  return { found: Object.fromEntries(found), warnings };
+  const early = mayReadOthersFiles(options) ? {} : { startsWithout: ['proxy'] };
+  return { found: Object.fromEntries(found), warnings, startsTogether: true, ...early };
 }
 
 /** Returns undefined if no site uses ACME. */

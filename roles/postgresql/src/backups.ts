@@ -83,6 +83,8 @@ export const takeFirstBackup = (context: Use, argv: readonly string[]): Declared
 export const firstBackup = (server: Server): Job =>
   check('first-backup', {
     lock: 'heavy',
+    // Data that was taken over is backed up before any migration.
+    background: server.decided.isNew,
     done: ask.command(task(server, 'has-backup'), { reads: 'everything', timeoutMs: 30_000 }),
     run: [takeFirstBackup(server, task(server, 'first-backup'))],
   });

@@ -17,6 +17,8 @@ export interface Decision extends Cluster {
   readonly isReplaced: boolean;
   /** The use is new, or the site lists the host in `replace`. */
   readonly mayBeEmpty: boolean;
+  /** The apply creates the use's first cluster, so there is no data yet. */
+  readonly isNew: boolean;
   /** A restore was interrupted or failed, so the data directory must not be started as it is. */
   readonly isHalfRestored: boolean;
   /** The cluster that has the data, if the site asks for a later major version. */
@@ -120,6 +122,7 @@ export function decide(situation: Situation, answer: Answered<Found> | undefined
     isUnconfigured: existing !== configured,
     isReplaced: existing === undefined && params.replace.includes(host.name),
     mayBeEmpty,
+    isNew: existing === undefined && appliedOn.length === 0,
     isHalfRestored: has('restoring'),
     warnings: [
       ...switchWarnings(situation, found.flat()),

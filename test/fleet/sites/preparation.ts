@@ -1,4 +1,16 @@
-import { act, artifact, command, defineRole, defineSite, pkg, z } from '@rolecall/roles';
+import {
+  act,
+  artifact,
+  command,
+  defineRole,
+  defineSite,
+  directory,
+  file,
+  pkg,
+  service,
+  unit,
+  z,
+} from '@rolecall/roles';
 
 /** Holds its dependents back until /root/verdict exists, and fails unless that contains "pass". */
 const database = defineRole({
@@ -14,8 +26,44 @@ const database = defineRole({
 
 const client = defineRole({
   name: 'client',
+  selfContained: true,
   params: z.object({ name: z.string(), start: z.boolean(), database: z.string() }),
-  resources: ({ params: { name, start } }) => [pkg(name, { start })],
+  resources: ({ params: { name, start }, peers }) => [
+    pkg(name, { start }),
+    // Changes on the old hosts when one is added.
+    file(`/etc/${name}.peers`, { content: `${peers.length}\n` }),
+  ],
+});
+
+const keeper = defineRole({
+  name: 'keeper',
+  params: z.object({ database: z.string() }),
+  cluster: { maxUnavailable: 1 },
+  resources: () => [
+    directory('/srv/keeper', { owner: 'daemon' }),
+    unit('keeper.service', { content: '[Service]\nExecStart=/bin/sleep infinity\n' }),
+    service('keeper', { running: true }),
+  ],
+});
+
+/** Has a command that only its first package makes necessary, and a download that may fail. */
+const layered = defineRole({
+  name: 'layered',
+  params: z.object({ database: z.string(), sha256: z.string() }),
+  resources: ({ params: { sha256 } }) => {
+    const conf = file('/etc/eager.conf', { content: 'configured\n' });
+    return [
+      pkg('eager'),
+      conf,
+      artifact('/opt/extra', { version: '1', sha256, url: 'http://127.0.0.1:8080/extra', format: 'file' }),
+      command('migrate', {
+        argv: ['touch', '/root/migrated'],
+        unless: ['sh', '-c', 'test -e /root/migrated || ! test -e /opt/extra'],
+      }),
+      pkg('tool'),
+      service('eager', { running: true, restartOn: [conf] }),
+    ];
+  },
 });
 
 const store = defineRole({
@@ -37,20 +85,26 @@ const SETTINGS = {
   },
 };
 
-/** Has either one use for each of `packages`, or a `version` of the store. */
+/** Has either one use for each of `packages` and another role, or a `version` of the store. */
 export default defineSite({
   name: 'preparation',
   parameters: z.object({
     packages: z.string().default('tool'),
     held: z.enum(['none', 'canary', 'freeze']).default('none'),
+    hosts: z.string().default('a+b'),
+    also: z.enum(['none', 'keeper', 'layered']).default('none'),
     version: z.string().optional(),
     sha256: z.string().default(''),
   }),
   hosts: { db: {}, a: {}, b: {} },
-  use: ({ parameters: { packages, held, version, sha256 } }) => {
+  use: ({ parameters: { packages, held, hosts, also, version, sha256 } }) => {
     if (version !== undefined) return void store.on(['a', 'b'], { version, sha256 });
     const { address } = database.on('db', {}).output;
-    for (const name of packages.split('+'))
-      client.on(['a', 'b'], { name, start: name !== 'daemon', database: address }, { as: name, ...SETTINGS[held] });
+    for (const name of packages.split('+').filter(Boolean)) {
+      const params = { name, start: name !== 'daemon', database: address };
+      client.on(hosts.split('+'), params, { as: name, ...SETTINGS[held] });
+    }
+    if (also === 'keeper') keeper.on('a', { database: address });
+    if (also === 'layered') layered.on('a', { database: address, sha256 });
   },
 });

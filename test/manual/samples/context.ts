@@ -34,6 +34,7 @@ export const PROPERTY_OWNERS: Readonly<Record<string, string>> = {
   rollout: 'defineSite({ …,',
   backups: 'defineSite({ …,',
   resources: "defineRole({ name: 'sample',",
+  decide: "defineRole({ name: 'sample', resources: () => [],",
   jobs: "defineRole({ name: 'sample', resources: () => [],",
   recipes: "defineRole({ name: 'sample', resources: () => [],",
   recipeOptions: "defineRole({ name: 'sample', resources: () => [],",

@@ -1,13 +1,9 @@
 import { chmodSync, lstatSync, mkdirSync, readFileSync } from 'node:fs';
 import { dirname } from 'node:path';
-import { DENIED_STARTS } from '@rolecall/resources/blocked-units';
 import { writeDurably } from '../durable.ts';
 
 /** Exit code 101 means "action forbidden by policy" (invoke-rc.d(8)), so maintainer scripts don't start services. */
-export const DENY = `#!/bin/sh
-[ ! -d ${DENIED_STARTS} ] || touch "${DENIED_STARTS}/$DPKG_MAINTSCRIPT_PACKAGE"
-exit 101
-`;
+export const DENY = '#!/bin/sh\nexit 101\n';
 
 /** Installs the policy script unless it is already correct. */
 export function installPolicy(path: string): void {

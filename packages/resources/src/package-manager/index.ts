@@ -26,7 +26,6 @@ export function packageManagerOf(host: Host): PackageManager {
     simulate: async (what, request) => (await manager()).simulate(what, request),
     commit: async (what, prepare) => (await manager()).commit(what, prepare),
     download: async (what, packages) => (await manager()).download(what, packages),
-    inspectQuietInstall: async (packages) => (await manager()).inspectQuietInstall(packages),
     needsRefresh: (error) => apt.needsRefresh(error) || dnf.needsRefresh(error),
     refresh: async (what) => (await manager()).refresh(what),
     setHold: async (names, hold) => (await manager()).setHold(names, hold),

@@ -35,14 +35,6 @@ export interface PackageSpec {
   readonly version?: string | undefined;
 }
 
-/** A package that a transaction adds. */
-export interface NewPackage {
-  readonly name: string;
-  readonly version: string;
-  /** Whether the site relies on its installation to start its services. */
-  readonly start: boolean;
-}
-
 /** A request to the package manager, which may add further steps to satisfy dependencies. */
 export interface PackageRequest {
   readonly install: readonly PackageSpec[];
@@ -122,11 +114,6 @@ export interface PackageManager {
   commit<Prepared extends Transaction>(what: string, prepare: () => Promise<Prepared>): Promise<Prepared>;
   /** Downloads packages and their dependencies into the package manager's cache. */
   download(what: string, packages: readonly PackageSpec[]): Promise<void>;
-  /**
-   * Returns the systemd units of downloaded packages. Undefined if a quiet installation might start a service, or omit an
-   * expected start.
-   */
-  inspectQuietInstall(packages: readonly NewPackage[]): Promise<readonly string[] | undefined>;
   /** Returns true if fresh package lists might fix this error. */
   needsRefresh(error: unknown): boolean;
   /** Refreshes the package lists. Returns the reason if a repository was unreachable and its old list was kept. */

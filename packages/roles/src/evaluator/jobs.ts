@@ -37,6 +37,7 @@ function asDocument(job: Job, use: string, before: Job | undefined): JobDocument
     on,
     ...(job.needsAllMembers ? { needsAllMembers: true } : {}),
     ...(job.beforeRollout ? { beforeRollout: true } : {}),
+    ...(job.background ? { background: true } : {}),
     key,
     done: done?.ask ?? null,
     run: job.run.map(({ kind, key, params, source }) => ({ kind, key, params, source })) as JobDocument['run'],

@@ -25,6 +25,7 @@ function asServer({ version, settings, restoring }: Params): Pick<Server, 'param
       isUnconfigured: false,
       isReplaced: false,
       mayBeEmpty: true,
+      isNew: false,
       isHalfRestored: false,
       upgradeFrom: null,
       warnings: [],

@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
-import type { ReportOf, RunId } from '@rolecall/protocol';
-import { partsOfAssignment } from '@rolecall/protocol/id-parts';
+import type { Catalog, ReportOf, RunId } from '@rolecall/protocol';
+import { appliesResources, partsOfAssignment } from '@rolecall/protocol/id-parts';
 import { BLOCKS, unblockUnits } from '@rolecall/resources/blocked-units';
 import type { InstanceHistory, Leftover } from '../../state/ledger/instance-history.ts';
 import { activeOf } from '../../state/snapshot.ts';
@@ -19,7 +19,7 @@ import { type Effects, watchEffects } from './effect-watch.ts';
 import { withOwnCommands } from './own-commands.ts';
 import { withQuarantineCheck } from './quarantine-check.ts';
 import { recoverPhases } from './resume.ts';
-import { prepareStaging, recordByproducts, recordPartialByproducts } from './staging.ts';
+import { prepareStaging, recordByproducts, recordPartialByproducts, withUpcomingWatchers } from './staging.ts';
 import { withGuards } from './with-guards.ts';
 
 export type Counts = ReportOf<'finished'>['counts'];
@@ -27,8 +27,13 @@ export type Counts = ReportOf<'finished'>['counts'];
 /** The result of an assignment. `stopped` means that the agent is shutting down and the next one will resume it. */
 export type Ended = Omit<ReportOf<'finished'>, 'report' | 'assignment'> | 'stopped';
 
-/** Runs an assignment to completion, resuming from its recorded progress. */
-export async function runAssignment(work: ActiveWork, given: WorkDeps, isStopped: () => boolean): Promise<Ended> {
+/** Runs an assignment to completion, resuming from its recorded progress. `restrict` limits what it may write. */
+export async function runAssignment(
+  work: ActiveWork,
+  given: WorkDeps,
+  isStopped: () => boolean,
+  restrict = (hooks: ApplyHooks): ApplyHooks => hooks,
+): Promise<Ended> {
   const { assignment } = work.message;
   const task = await taskOf(work, given);
   const { catalog } = task;
@@ -39,17 +44,17 @@ export async function runAssignment(work: ActiveWork, given: WorkDeps, isStopped
   const isWhole = stage === 'converge';
   const { hide, ...bound } = await bindWork(task, { past, leftovers, isWhole }, parts);
   const { onOutput, hostFor } = parts.binding;
-  const checked = bound.resources.map((resource) =>
+  const checked = (await withUpcomingWatchers(bound.resources, task, parts)).map((resource) =>
     withQuarantineCheck(resource, partsOfAssignment(assignment), parts),
   );
   const unscoped = { resources: checked, host: hostFor({ id: assignment, hide, onOutput }) };
   const { resources, host, withResult } = withPackageScope(unscoped, work.message.packages, {
-    isStaging: stage === 'stage',
-    quiet: stage === 'prepare',
+    isStaging: catalog.prepares !== undefined,
+    quiet: stage === 'prepare' && resumesQuietInstall(work, catalog),
     lists: parts.packageLists?.of(run),
     saveSteps: (resource, steps) => saveSteps(resource, steps, work, catalog.undo, parts),
   });
-  if ((isWhole || stage === 'stage') && existsSync(BLOCKS))
+  if (appliesResources(stage) && existsSync(BLOCKS))
     await withOwnCommands(assignment, hide, parts, (own) =>
       unblockUnits(own, isWhole ? catalog.instance : undefined, catalog.resources),
     );
@@ -58,7 +63,7 @@ export async function runAssignment(work: ActiveWork, given: WorkDeps, isStopped
   const begun = await recoverPhases(work, resources, parts);
   // A previous agent's commands may have invalidated what `prepare` read.
   if (begun.size > 0) seen?.clear();
-  const hooks = hooksFor(work, catalog.undo, parts, isStopped);
+  const hooks = restrict(hooksFor(work, catalog.undo, parts, isStopped));
   const watch = watchEffects({ work, task, resources, host, hide, parts }, hooks);
   const isNew = createdByNewInstance(work, parts.journal.state.ledger);
   // Pass on `fault`, in case a previous agent hit a failure but stopped before it could send the final report.
@@ -81,6 +86,10 @@ export async function runAssignment(work: ActiveWork, given: WorkDeps, isStopped
     ? { ...ended, output: await lastOutput(workId(assignment, resources.length - 1), parts) }
     : ended;
 }
+
+/** Completing an interrupted installation would otherwise start the services of its packages. */
+const resumesQuietInstall = ({ writing }: ActiveWork, { resources }: Catalog): boolean =>
+  writing.length > 0 && writing.every(({ change }) => resources[change.index]?.params.start === false);
 
 /** Returns the tail of the stdout of a job's last command, from which the job's value is derived. */
 async function lastOutput(work: string, { commands }: WorkDeps): Promise<string> {
@@ -128,7 +137,7 @@ async function prepare(
 ): Promise<Observations | undefined> {
   const { assignment } = work.message;
   const { stage, instance } = partsOfAssignment(assignment);
-  if (stage === 'stage') await prepareStaging(task, work, parts);
+  await prepareStaging(task, work, parts);
   if (stage !== 'converge' || work.beyond !== undefined) return undefined;
   const { formerly, undo, resources: declared } = task.catalog;
   const { journal } = parts;
@@ -151,7 +160,7 @@ async function prepare(
   return seen;
 }
 
-export function hooksFor(work: ActiveWork, undo: RunId | null, parts: WorkDeps, isStopped: () => boolean): ApplyHooks {
+function hooksFor(work: ActiveWork, undo: RunId | null, parts: WorkDeps, isStopped: () => boolean): ApplyHooks {
   const { journal } = parts;
   const { assignment } = work.message;
   return {

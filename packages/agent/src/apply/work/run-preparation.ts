@@ -1,33 +1,66 @@
-import type { Preparation } from '@rolecall/protocol/preparation';
+import type { Fault } from '@rolecall/protocol';
+import { partsOfAssignment } from '@rolecall/protocol/id-parts';
+import type { EarlyInstall, Preparation } from '@rolecall/protocol/preparation';
+import { blockUnits } from '@rolecall/resources/blocked-units';
+import { isEmptyHost } from '../../facts/activity/empty-host.ts';
 import type { ActiveWork } from '../../state/work.ts';
-import { taskOf } from './bind-work.ts';
+import type { ApplyHooks } from '../engine/settle.ts';
 import type { WorkDeps } from './deps.ts';
 import { download } from './downloads.ts';
-import { installEarly } from './early-install.ts';
+import { withOwnCommands } from './own-commands.ts';
 import { type Ended, runAssignment } from './run-assignment.ts';
-import { recordByproducts } from './staging.ts';
 
-/** Runs the stage `prepare`. A failed download is reported with a successful outcome, and the controller decides what follows. */
+const NOT_YET: Fault = { code: 'not_begun', message: "it waits for its role's turn" };
+
+/** Runs the stage `prepare`. A failure is reported with a successful outcome, and the controller decides what follows. */
 export async function runPreparation(
   work: ActiveWork,
   preparation: Preparation,
   parts: WorkDeps,
   isStopped: () => boolean,
 ): Promise<Ended> {
-  const { installs = [] } = preparation;
-  if (work.writing.length > 0) {
-    // The previous agent was interrupted during the transaction.
-    const ended = await runAssignment(work, parts, isStopped);
-    if (ended === 'stopped' || ended.fault !== undefined) return ended;
-  } else if (installs.length > 0 && work.next === 0) {
-    const packages = installs.flatMap((install) => install.packages);
-    if ((await download(work, { packages, resources: [] }, parts)) === undefined)
-      await installEarly(installs, parts, isStopped);
-  }
-  const { changed, failed } = work;
-  if (changed + failed > 0) await recordByproducts(await taskOf(work, parts), work, parts);
-  const fault = work.fault ?? (await download(work, preparation, parts));
-  const result = { counts: { ok: 0, changed, removed: 0, failed, skipped: 0 }, disturbed: false };
-  if (failed === 0 && work.cancelling) return { ...result, outcome: 'cancelled' };
-  return { ...result, outcome: failed > 0 ? 'failed' : changed > 0 ? 'changed' : 'ok', ...(fault && { fault }) };
+  const installed = preparation.install && (await installEarly(work, preparation.install, parts, isStopped));
+  if (installed === 'stopped') return installed;
+  const downloadFault = await download(work, preparation, parts);
+  const fault = installed?.fault ?? downloadFault;
+  const { changed } = work;
+  return {
+    outcome: work.cancelling ? 'cancelled' : changed > 0 ? 'changed' : 'ok',
+    counts: { ok: 0, changed, removed: 0, failed: 0, skipped: 0 },
+    disturbed: false,
+    ...(installed?.sideEffects && { sideEffects: installed.sideEffects }),
+    ...(fault && { fault }),
+  };
+}
+
+/** Applies the catalog up to the first resource that has to wait. The result has an error only if a write failed. */
+async function installEarly(
+  work: ActiveWork,
+  install: EarlyInstall,
+  parts: WorkDeps,
+  isStopped: () => boolean,
+): Promise<Pick<Exclude<Ended, 'stopped'>, 'fault' | 'sideEffects'> | 'stopped'> {
+  const { assignment } = work.message;
+  const isResumed = work.next > 0 || work.writing.length > 0;
+  if (!isResumed && !(await isEmptyHost(install))) return {};
+  // After an interruption, the host may no longer be empty.
+  const writable = new Set(isResumed ? work.writing.map(({ change }) => change.index) : install.writable);
+  let fault: Fault | undefined;
+  const restrict = (hooks: ApplyHooks): ApplyHooks => ({
+    ...hooks,
+    beforeWrite: async (intended) =>
+      intended.every(({ bound }) => writable.has(bound.index)) ? hooks.beforeWrite(intended) : NOT_YET,
+    settled(change, outcome, durationMs, error) {
+      if (outcome !== 'failed') return hooks.settled(change, outcome, durationMs, error);
+      if (!work.writing.some((write) => write.change.index === change.index)) return;
+      // The cause may be a dependency that is not up yet, so the role's turn tries again.
+      fault ??= error;
+      parts.journal.report({ report: 'resource', assignment, change, outcome: 'skipped', durationMs: 0 });
+    },
+  });
+  const ended = await runAssignment(work, parts, isStopped, restrict);
+  if (ended === 'stopped') return ended;
+  const { instance } = partsOfAssignment(assignment);
+  await withOwnCommands(assignment, [], parts, (host) => blockUnits(host, instance, install.unstarted));
+  return { ...(fault && { fault }), ...(ended.sideEffects && { sideEffects: ended.sideEffects }) };
 }

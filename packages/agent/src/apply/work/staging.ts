@@ -2,6 +2,7 @@ import type { Sha256 } from '@rolecall/protocol';
 import type { ActiveWork } from '../../state/work.ts';
 import { fetchWithRetries } from '../catalog/fetch-with-retries.ts';
 import { type BoundResource, idOf } from '../engine/bound.ts';
+import { listenersOf } from '../engine/restart-on-change.ts';
 import { bindWithoutSecrets } from '../leftovers/bind-without-secrets.ts';
 import { providerOf } from '../packs/provider-of.ts';
 import { absentAmong, readPersistent } from './absent.ts';
@@ -18,6 +19,23 @@ export async function prepareStaging(task: Task, { beyond }: ActiveWork, parts: 
   if (Object.keys(absent).length === 0) return;
   const work = { leftovers: [], leaves: 'declared', absent, prepares } as const;
   parts.journal.append({ is: 'prepared', assignment: task.work, formerly: [], work });
+}
+
+/** Makes a staged write trigger the services and commands that watch it, which only the upcoming catalog declares. */
+export async function withUpcomingWatchers(
+  staged: readonly BoundResource[],
+  task: Task,
+  parts: WorkDeps,
+): Promise<readonly BoundResource[]> {
+  const { prepares } = task.catalog;
+  if (prepares === undefined) return staged;
+  const own = new Set(staged.map(idOf));
+  const later = (await bindUpcoming(task, prepares, parts)).bound.filter((bound) => !own.has(idOf(bound)));
+  const listeners = listenersOf(later);
+  return staged.map((bound) => ({
+    ...bound,
+    otherListeners: [...(bound.otherListeners ?? []), ...(listeners.get(idOf(bound)) ?? [])],
+  }));
 }
 
 /**
@@ -60,15 +78,19 @@ async function recordPresent(
   if (entries.length > 0) parts.journal.append({ is: 'brought', ...origin, resources: entries });
 }
 
-/** Binds the upcoming catalog's resources that are new to the instance. They are only read, so they need no secrets. */
-async function upcomingResources(task: Task, hash: Sha256, parts: WorkDeps): Promise<readonly BoundResource[]> {
-  const { catalogs, binding: by } = parts;
+/** The upcoming catalog's resources are only read, so they need no secrets. */
+async function bindUpcoming({ work }: Task, hash: Sha256, { catalogs, binding: by }: WorkDeps) {
   const catalog = await fetchWithRetries(() => catalogs.get(hash));
   await by.packs?.loadAdmitted(catalog.resources);
-  const blank = { by, work: task.work, hide: [] };
   const bound = catalog.resources.flatMap((resource, index) => {
     const provider = providerOf(resource, by);
-    return provider === undefined ? [] : [bindWithoutSecrets(resource, index, provider, blank)];
+    return provider === undefined ? [] : [bindWithoutSecrets(resource, index, provider, { by, work, hide: [] })];
   });
+  return { catalog, bound };
+}
+
+/** Returns the upcoming catalog's resources that are new to the instance. */
+async function upcomingResources(task: Task, hash: Sha256, parts: WorkDeps): Promise<readonly BoundResource[]> {
+  const { catalog, bound } = await bindUpcoming(task, hash, parts);
   return pastOf({ ...task, catalog, hash }, parts).newAmong(bound);
 }

@@ -4,7 +4,6 @@ import {
   type HostName,
   type InstanceId,
   MAX_DECLARED_PACKAGES,
-  MAX_EARLY_PACKAGES,
   MAX_PLANNED_STEPS,
   REVISION_OF_TRANSACTIONS,
   type RunEventOf,
@@ -97,23 +96,11 @@ export class DeclaredPackages {
     return packages.toSorted((a, b) => rankOf(a) - rankOf(b)).slice(0, MAX_DECLARED_PACKAGES);
   }
 
-  /** The catalog of a preparation lacks most of the instance's own packages. After a crash, it repairs the whole merged transaction. */
-  async forPreparation(
-    { catalog }: Member,
-    onHost: readonly PlannedMember[],
-    rules: PackageRules,
-    isStrict: boolean,
-  ): Promise<PackageRules> {
-    const isExact = isStrict && rules.planned !== undefined && rules.unknownFrom === undefined;
+  /** Adds an instance's own packages to its rules, because a catalog that is applied ahead of its turn lacks some. */
+  async withOwn({ catalog }: Member, rules: PackageRules): Promise<PackageRules> {
     const own = catalog === null ? [] : packagesIn(await resourcesIn(this.#services.blobs, catalog));
-    return {
-      declared: [...own, ...rules.declared].toSorted((a, b) => rankOf(a) - rankOf(b)).slice(0, MAX_DECLARED_PACKAGES),
-      planned: stepsIn(onHost.flatMap(({ planned }) => planned?.changes ?? []))
-        .filter(({ action }) => action === 'install')
-        .map(stepId)
-        .slice(0, MAX_EARLY_PACKAGES),
-      ...(isExact && { exact: true }),
-    };
+    const declared = [...own, ...rules.declared].toSorted((a, b) => rankOf(a) - rankOf(b));
+    return { ...rules, declared: declared.slice(0, MAX_DECLARED_PACKAGES) };
   }
 }
 

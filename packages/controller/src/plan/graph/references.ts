@@ -10,17 +10,21 @@ export function asReference(value: Json): Reference | undefined {
   return keys.length === 1 && typeof inner === 'object' && inner !== null ? (inner as unknown as Reference) : undefined;
 }
 
-/** Returns all output references nested in a value. */
-export function referencesIn(value: Json): readonly Reference[] {
+/** Returns all output references nested in a value, apart from those under a key in `except`. */
+export function referencesIn(value: Json, except: readonly string[] = []): readonly Reference[] {
   const found: Reference[] = [];
   const stack: Json[] = [value];
   for (let next = stack.pop(); next !== undefined; next = stack.pop()) {
     const reference = asReference(next);
     if (reference !== undefined) found.push(reference);
-    else if (typeof next === 'object' && next !== null) stack.push(...Object.values(next));
+    else if (typeof next === 'object' && next !== null)
+      stack.push(...Object.entries(next).flatMap(([key, inner]) => (except.includes(key) ? [] : [inner])));
   }
   return found;
 }
+
+/** Returns the use, or the `USE.JOB`, that provides an output. */
+export const sourceOf = ({ use, scope, path }: Reference): string => (scope === 'job' ? `${use}.${path[0]}` : use);
 
 /** Returns the labels of each `addresses()` nested in a value. */
 export function addressLabelsIn(value: Json): readonly AddressesReference['$addresses']['labels'][] {

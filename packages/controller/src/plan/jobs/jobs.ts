@@ -142,6 +142,7 @@ const nodeOf = (use: UseName, document: JobDocument, hosts: readonly HostName[])
   hosts: [...hosts],
   key: document.key,
   ...(document.beforeRollout && { beforeRollout: true }),
+  ...(document.background && { background: true }),
   asks: document.done !== null,
   gives: document.gives,
   source: document.source,

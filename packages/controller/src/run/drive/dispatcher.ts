@@ -142,9 +142,9 @@ export class Dispatcher {
     const node = instances.get(instance);
     if (node === undefined || created === null || !appliesResources(stage)) return undefined;
     this.#packages ??= new DeclaredPackages(services, created.site, prepared.unselectedPackages);
-    const rules = await packageRulesFor(node, instances.onHost(host), this.#packages);
+    const whole = await packageRulesFor(node, instances.onHost(host), this.#packages);
+    const rules = stage === 'prepare' ? await this.#packages.withOwn(node, whole) : whole;
     const isStrict = created.strict || created.approvedBy !== undefined;
-    if (stage === 'prepare') return this.#packages.forPreparation(node, instances.onHost(host), rules, isStrict);
     // What a drill removes was not installed yet when it was planned.
     if (node.step?.does === 'remove' && isOfDrill(created.site)) return { declared: rules.declared };
     return isStrict ? { ...rules, exact: true } : rules;

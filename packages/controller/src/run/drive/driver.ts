@@ -149,7 +149,6 @@ export class RunDriver {
       this.#isolated(move.instance, () => this.#make(move, environment)),
     );
     if (this.#stop.signal.aborted) return;
-    await this.#preparations.assign(moves, (instance, work) => this.#isolated(instance, work));
     // Resolve deferred instances last, because this round's other moves may produce the outputs they need.
     for (const node of await resolveDeferred(this.#options, moves)) this.#instances.set(node.instance, node);
     const timedOut = timedOutInstances(log.expectedState, awaySince, Date.now(), pace.patience);
@@ -224,6 +223,7 @@ export class RunDriver {
       case 'end':
         return this.#end(move);
       case 'prepare':
+        return this.#preparations.assign(move);
       case 'work out':
         // Handled in `#round`, for several instances at a time.
         return;

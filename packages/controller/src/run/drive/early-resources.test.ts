@@ -4,23 +4,41 @@ import { earlyResources } from './early-resources.ts';
 
 const resource = (kind: string, key: string, params = {}) => ({ kind, key, params }) as CatalogResource;
 const [a, b] = [resource('package', 'a'), resource('package', 'b')];
-const planned = (key: string, action: 'install' | 'upgrade' = 'install') =>
-  withTransaction({ kind: 'package', key, action: 'create', differences: [] } as unknown as Change, {
-    steps: [{ action, name: key, from: null, to: '1' }],
+const [conf, check] = [resource('file', '/conf'), resource('command', 'check')];
+const planned = ({ kind, key }: CatalogResource, action = 'create') =>
+  ({ kind, key, action, differences: [] }) as unknown as Change;
+const installs = (target: CatalogResource, action: 'install' | 'upgrade' | 'remove') =>
+  withTransaction(planned(target), {
+    steps: [{ action, name: 'lib', from: action === 'install' ? null : '1', to: action === 'remove' ? null : '2' }],
   });
+const keysOf = ({ resources }: { resources: readonly CatalogResource[] }) => resources.map(({ key }) => key).join(' ');
 
 test.each([
-  ['packages and the assertions before them', [resource('assert', 'x'), a, b, resource('assert', 'y')], 'x a b'],
-  ['no package that follows another kind', [a, resource('file', '/x'), b], 'a'],
-  ['no package that triggers a restart', [a, b, resource('service', 'x', { restartOn: ['package:b'] })], 'a'],
-  ['no package whose assertion depends on another', [a, resource('assert', 'x'), b], 'a'],
-  ['no conditional package', [{ ...a, onlyIf: ['true'] }, b], ''],
-  ['no package with recommendations', [a, resource('package', 'b', { recommends: true })], 'a'],
-])('selects %s', (_, catalog, keys) => {
-  const { resources, isComplete } = earlyResources(catalog, [catalog], [planned('a'), planned('b')]);
-  expect([resources.map(({ key }) => key).join(' '), isComplete]).toEqual([keys, keys.endsWith('b')]);
+  ['ends at the last package', [a, conf], planned(conf), 'a'],
+  ['includes a new file between packages', [a, conf, b], planned(conf), 'a /conf b'],
+  ['stops at a file that exists', [a, conf, b], planned(conf, 'update'), 'a'],
+  ['stops at a command that has to run', [a, check, b], planned(check, 'run'), 'a'],
+  ['stops at a condition', [a, { ...conf, onlyIf: ['true'] }, b], planned(conf), 'a'],
+  ['allows the upgrade of a library', [a, b], installs(b, 'upgrade'), 'a b'],
+  ['stops at a package that replaces another', [a, b], installs(b, 'remove'), 'a'],
+  ['stops at the upgrade of a declared package', [a, b], planned(b, 'update'), 'a'],
+])('%s', (_, catalog, change, keys) => {
+  expect(keysOf(earlyResources(catalog, [], [planned(a), planned(b), change]))).toBe(keys);
 });
 
-test('stops at a transaction that upgrades anything', () => {
-  expect(earlyResources([a, b], [[a, b]], [planned('a', 'upgrade'), planned('b')]).resources).toEqual([]);
+test('keeps a command that needs no change, but does not allow it to run', () => {
+  const early = earlyResources([a, check, b], [], [planned(a), planned(b)]);
+  expect([keysOf(early), early.writable]).toEqual(['a check b', [0, 2]]);
+});
+
+test("starts with the role's stage, and stops at a resource that only the stage has", () => {
+  const changes = [a, b, conf].map((target) => planned(target));
+  expect(keysOf(earlyResources([conf, a], [a, conf], changes))).toBe('a /conf');
+  expect(keysOf(earlyResources([a, b], [a, conf], changes))).toBe('a');
+});
+
+test('blocks the units of a package with `start: false`, and of its new dependencies', () => {
+  const quiet = resource('package', 'b', { start: false });
+  expect(earlyResources([a, quiet], [], [planned(a), installs(b, 'install')]).unstarted).toEqual(['b', 'lib']);
+  expect(earlyResources([a, quiet], [], [planned(a), installs(b, 'upgrade')]).unstarted).toEqual(['b']);
 });

@@ -1,66 +1,54 @@
 import type { CatalogResource, Change } from '@rolecall/protocol';
 import { resourceId } from '@rolecall/protocol/id-parts';
-import { isPackageKind, onlyMarksManual, transactionsOf } from '@rolecall/protocol/package-transaction';
+import { onlyMarksManual, transactionsOf } from '@rolecall/protocol/package-transaction';
 import type { EarlyInstall } from '@rolecall/protocol/preparation';
-import { isNewPackage } from '../state/downloads.ts';
 
 type Named = Pick<CatalogResource, 'kind' | 'key'>;
 
 /** The resources that an instance can apply ahead of its turn. */
-export interface EarlyResources {
-  /** The packages, and the assertions that precede them. */
+export interface EarlyResources extends Pick<EarlyInstall, 'writable' | 'unstarted'> {
   readonly resources: readonly CatalogResource[];
-  readonly packages: EarlyInstall['packages'];
-  /** Whether that leaves the instance no other package to change. */
-  readonly isComplete: boolean;
 }
 
-export const NOTHING_EARLY: EarlyResources = { resources: [], packages: [], isComplete: false };
+const SOFTWARE_KINDS = new Set([
+  ...['package', 'aptRepository', 'dnfRepository', 'dnfModule', 'artifact', 'git', 'pythonEnv'],
+  ...['user', 'group', 'directory', 'file'],
+]);
 
 const idOf = ({ kind, key }: Named): string => resourceId(kind, key);
+const stepsOf = (change: Change) => transactionsOf(change).flatMap(({ steps }) => steps);
 
-/**
- * Selects the new packages at the start of each list, such as a role's `stage` and its `resources`. Anything but an assertion
- * that comes before a package may be its prerequisite.
- */
+/** Whatever already exists on the host may be in use, so only libraries are upgraded and nothing is replaced. */
+const onlyAddsSoftware = (change: Change): boolean =>
+  SOFTWARE_KINDS.has(change.kind) &&
+  (change.action === 'create' || onlyMarksManual(change)) &&
+  stepsOf(change).every(({ action }) => action === 'install' || action === 'upgrade');
+
+/** Selects a role's `stage` and its resources up to the last package, but stops at a change that does more than add software. */
 export function earlyResources(
   catalog: readonly CatalogResource[],
-  lists: readonly (readonly Named[])[],
+  stage: readonly Named[],
   changes: readonly Change[],
 ): EarlyResources {
   const declared = new Map(catalog.map((resource) => [idOf(resource), resource]));
-  // A role's own kind may react to any change, and a resource that is only staged has no known place in the order.
-  if (catalog.some(({ pack }) => pack) || lists.flat().some((item) => !declared.has(idOf(item)))) return NOTHING_EARLY;
-  const pending = new Map(
-    changes
-      .filter((change) => isPackageKind(change.kind) && !onlyMarksManual(change))
-      .map((change) => [idOf(change), change]),
-  );
-  const allParams = JSON.stringify(catalog.map(({ params }) => params));
-  const canGoEarly = (resource: CatalogResource): boolean => {
-    const { kind, onlyIf, params } = resource;
-    if (kind !== 'package' || onlyIf !== undefined) return false;
-    const change = pending.get(idOf(resource));
-    const triggersOthers = allParams.includes(JSON.stringify(idOf(resource)));
-    return change === undefined || (isNewPackage(change) && !triggersOthers && !params.recommends && !params.hold);
+  const planned = new Map(changes.map((change) => [idOf(change), change]));
+  const staged = new Set(stage.map(idOf));
+  const allowed: { readonly resource: CatalogResource; readonly change: Change | undefined }[] = [];
+  for (const id of new Set([...staged, ...declared.keys()])) {
+    const [resource, change] = [declared.get(id), planned.get(id)];
+    // A condition may depend on another role, and a resource that is only staged has no plan.
+    if (resource === undefined || resource.onlyIf !== undefined || (change && !onlyAddsSoftware(change))) break;
+    allowed.push({ resource, change });
+  }
+  const last = allowed.findLastIndex(({ change }) => change && (change.kind === 'package' || staged.has(idOf(change))));
+  const chosen = allowed.slice(0, last + 1);
+  return {
+    resources: chosen.map(({ resource: { parallel: _, ...resource } }) => resource),
+    writable: chosen.flatMap(({ change }, index) => (change === undefined ? [] : index)),
+    unstarted: chosen.flatMap(({ resource, change }) =>
+      resource.params.start === false && change?.action === 'create'
+        ? [...new Set([change.key, ...stepsOf(change).flatMap(({ name, from }) => (from === null ? name : []))])]
+        : [],
+    ),
   };
-  const leading = lists.flatMap((list) => {
-    const resources = [...new Set(list.flatMap((item) => declared.get(idOf(item)) ?? []))];
-    const first = resources.findIndex((resource) => pending.has(idOf(resource)));
-    const end = resources.findIndex((resource, at) =>
-      resource.kind === 'assert' ? at > first : !canGoEarly(resource),
-    );
-    const start = end === -1 ? resources : resources.slice(0, end);
-    return start.slice(0, start.findLastIndex((resource) => pending.has(idOf(resource))) + 1);
-  });
-  const resources = [...new Set(leading)].map(({ parallel: _, ...resource }) => resource);
-  const packages = resources.flatMap((resource) =>
-    [pending.get(idOf(resource)) ?? []]
-      .flat()
-      .flatMap(transactionsOf)
-      .flatMap(({ steps }) => steps)
-      .map(({ name, to }) => ({ name, version: to ?? '', start: resource.params.start !== false })),
-  );
-  const isComplete = resources.filter((resource) => pending.has(idOf(resource))).length === pending.size;
-  return { resources, packages, isComplete };
 }

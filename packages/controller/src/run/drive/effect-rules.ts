@@ -8,7 +8,7 @@ import {
 } from '@rolecall/protocol';
 import { diagnostic } from '@rolecall/protocol/diagnostic';
 import { isHostProgram } from '@rolecall/protocol/host-programs';
-import { partsOfAssignment, partsOfInstance } from '@rolecall/protocol/id-parts';
+import { appliesResources, partsOfAssignment, partsOfInstance } from '@rolecall/protocol/id-parts';
 import { isPackageKind, transactionsOf } from '@rolecall/protocol/package-transaction';
 import type { Services } from '../../contract/services.ts';
 import type { Prepared } from '../../plan/index.ts';
@@ -71,9 +71,9 @@ export class EffectRules {
     const { services, log } = this.#deps;
     const { instance, stage } = partsOfAssignment(assignment);
     const node = log.state.instances.get(instance);
-    if (node === undefined || (stage !== 'converge' && stage !== 'stage')) return undefined;
+    if (node === undefined || !appliesResources(stage)) return undefined;
     if ((services.hub.revisionOf(node.host) ?? Infinity) < REVISION_OF_SIDE_EFFECTS) {
-      if (node.planned?.outcome !== 'ok') await log.append(warningOn(node, OLDER_AGENT));
+      if (node.planned?.outcome !== 'ok' && stage !== 'prepare') await log.append(warningOn(node, OLDER_AGENT));
       return undefined;
     }
     const mayStop = [...new Set(this.#settingsFor(node).flatMap(allowedStops))];

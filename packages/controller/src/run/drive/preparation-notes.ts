@@ -30,15 +30,19 @@ export function drainNotes(node: InstanceState): RunEventOf<'noted'>[] {
   return [warned(node.use, text, [node.host])];
 }
 
-const unusedPackagesOf = (node: InstanceState): string =>
-  hasBegunChange(node) ? '' : shortened(node.preparation?.installed.join(', ') ?? '');
+function unusedWorkOf(node: InstanceState): string {
+  const { installed = [], fault } = node.preparation ?? {};
+  if (hasBegunChange(node) || !node.wrote) return '';
+  const work = [installed.length > 0 && `installed ${installed.join(', ')}`, fault?.message];
+  return shortened(work.filter(Boolean).join('; '));
+}
 
 /** Returns warnings about instances that installed packages early, and whose turn never came. */
 export function unusedPreparationNotes({ instances }: RunState): RunEventOf<'noted'>[] {
-  const unused = instances.values().filter(unusedPackagesOf);
+  const unused = instances.values().filter(unusedWorkOf);
   return [...Map.groupBy(unused, ({ use }) => use)].flatMap(([use, members]) =>
-    [...Map.groupBy(members, unusedPackagesOf)].map(([packages, alike]) => {
-      const text = diagnostic('prepared_not_applied', `was prepared, but not applied: installed ${packages}`);
+    [...Map.groupBy(members, unusedWorkOf)].map(([work, alike]) => {
+      const text = diagnostic('prepared_not_applied', `was prepared, but not applied: ${work}`);
       return warned(
         use,
         text,

@@ -26,6 +26,7 @@ import { runsKept, type UnprovenChange, unprovenChanges, unprovenWarnings } from
 import { zonesOf } from '../rollout/zones.ts';
 import { Tally } from '../schedule/tally.ts';
 import { areTogether } from '../schedule/together.ts';
+import { firstStarts } from '../state/first-start.ts';
 import type { InstanceState } from '../state/instance-state.ts';
 import { hasBegunChange } from '../state/instance-status.ts';
 import { stateOf } from '../state/plan-run.ts';
@@ -112,6 +113,7 @@ async function applyPlanner(services: Services, run: RunState, { site, uses }: P
     ...(await unprovenOf(database, site.name)),
     ...(await partialWrites(database, site.name)).map(({ instance }) => instance),
   ]);
+  const startingTogether = firstStarts(run, 'startsTogether');
   return async (use, members) => {
     const declared = settingsOf(site, use, run.created?.rollout);
     // A rollback must not wait for a verdict on a service that is already in trouble, or be undone because of it.
@@ -127,6 +129,7 @@ async function applyPlanner(services: Services, run: RunState, { site, uses }: P
     return planRollout({
       ...{ use, members, settings, unproven, calendars: calendarOf(site, use), keepOrder: hasOwnOrder(members) },
       together: mayBeTogether && members.some(({ disturbs }) => disturbs) && areTogether(first, new Tally(members)),
+      startsTogether: startingTogether.has(use),
       irreversible: settings.onFailure === 'rollback' ? ((await whyNotRollBack()) ?? null) : null,
       zoneOf: (host) => (settings.by === undefined ? '' : (labelsFor(services, site, host)[settings.by] ?? '')),
     });

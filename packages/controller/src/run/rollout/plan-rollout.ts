@@ -15,6 +15,8 @@ export interface RolloutRequest {
   readonly keepOrder: boolean;
   /** All members restart together in this run. */
   readonly together: boolean;
+  /** All members are new, and their role lets them start at the same time. */
+  readonly startsTogether?: boolean;
   readonly irreversible: string | null;
   zoneOf(host: HostName): string;
 }
@@ -92,6 +94,8 @@ function divide(request: RolloutRequest): { readonly batches: readonly Batch[]; 
     const why = together ? 'its members must change together' : 'it is a new cluster, and has no soak either';
     return { batches: allOf([...unjudged, ...changing, ...offline]), deviations: [`not divided, because ${why}`] };
   }
+  if (request.startsTogether && settings.manualGate !== true && !settings.soakMs)
+    return { batches: allOf(changing), deviations: ['not divided, because it is new on all of its hosts'] };
   const candidatesOf = (chosen: readonly InstanceState[]): readonly Candidate[] =>
     chosen.map(({ host, planned }) => ({
       host,

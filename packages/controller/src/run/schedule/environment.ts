@@ -19,14 +19,14 @@ export interface ClusterHealth {
 
 export const HEALTHY: ClusterHealth = { down: [], repairable: new Set(), fresh: true, overdue: false };
 
-/** The properties of the site and the agents that decide whether an instance can be prepared. */
+/** The properties of the site and the agents that decide whether an instance can work ahead of its turn. */
 export interface PreparationFacts {
   isSupportedOn(host: HostName): boolean;
   isSelfContained(use: UseName): boolean;
-  /** Returns the direct and indirect dependencies of a use. */
-  upstreamOf(use: UseName): readonly UseName[];
   /** Returns what the site lists in the `after` of a use, and of everything that the use depends on. */
   orderedAfter(use: UseName): InstanceId[];
+  /** Returns the dependencies that a use with `startsWithout` still waits for. */
+  neededForFirstStart(use: UseName): InstanceId[];
 }
 
 /** The external state that the scheduler needs to choose its moves. */

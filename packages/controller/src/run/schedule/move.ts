@@ -7,8 +7,8 @@ export interface CheckedCluster {
   readonly site?: string;
 }
 
-/** The new packages that an instance may install ahead of its turn: none, only the packages in its `stage`, or all. */
-export type Installable = 'none' | 'staged' | 'all';
+/** Whether an instance may install its software ahead of its turn. An idle host runs nothing but its operating system. */
+export type Installs = 'never' | 'if empty' | 'if idle';
 
 /** An action for the driver to take on an instance. An instance without a move is waiting for an event. */
 export type Move =
@@ -24,7 +24,7 @@ export type Move =
   | {
       readonly do: 'prepare';
       readonly instance: InstanceId;
-      readonly installable: Installable;
+      readonly installs: Installs;
       readonly isFinal: boolean;
     }
   /** Start a job on a member and take its locks. With `unlocked`, only check whether it is done. */

@@ -18,12 +18,12 @@ function movesOf(run: RunState, facts: Partial<PreparationFacts> = {}): string[]
   const preparing = {
     isSupportedOn: () => true,
     isSelfContained: () => false,
-    upstreamOf: () => [],
+    neededForFirstStart: () => [],
     orderedAfter: () => [],
     ...facts,
   };
   return nextMoves(run, { ...EMPTY_ENVIRONMENT, preparing }).map((move) => {
-    const what = move.do === 'prepare' ? `prepare ${move.installable}` : move.do === 'assign' ? move.stage : move.do;
+    const what = move.do === 'prepare' ? `prepare ${move.installs}` : move.do === 'assign' ? move.stage : move.do;
     return `${move.instance} ${what}`;
   });
 }
@@ -37,11 +37,11 @@ const appAfter = (db: string, changes: Change[], overrides = {}) =>
   ]);
 
 test('prepares an instance while its dependency runs', () => {
-  expect(movesOf(appAfter('db@b', [INSTALL]))).toEqual(['db@b converge', 'app@a prepare all']);
+  expect(movesOf(appAfter('db@b', [INSTALL]))).toEqual(['db@b converge', 'app@a prepare if empty']);
 });
 
 test('only downloads for an instance that is already applied', () => {
-  expect(movesOf(appAfter('db@b', [INSTALL], { applied: 'b'.repeat(64) }))).toContain('app@a prepare none');
+  expect(movesOf(appAfter('db@b', [INSTALL], { applied: 'b'.repeat(64) }))).toContain('app@a prepare never');
 });
 
 test('prepares nothing ahead of an explicit order, for an older agent, or in a paused run', () => {
@@ -51,28 +51,45 @@ test('prepares nothing ahead of an explicit order, for an older agent, or in a p
   expect(movesOf(fold([{ event: 'paused', operator: 'ann' }], run))).toEqual([]);
 });
 
-test("installs only on the canary's host while a dependency waits for that canary", () => {
-  const batches = [{ hosts: ['a'], canary: true }, { hosts: ['b'] }];
-  const apps = ['app@a', 'app@b', 'app@c'];
-  const run = fold([
-    CREATED,
-    graph(node('db@a'), node('db@b'), ...apps.map((app) => node(app, AFTER_DB))),
-    ...['db@a', 'db@b', ...apps].map((instance) => plan(instance, [INSTALL])),
-    { event: 'rollout', use: 'db', batches, gateAt: null, maxFailed: 1, soakMs: 0 } as unknown as RunEvent,
-  ]);
-  expect(movesOf(run, { upstreamOf: (use) => (use === 'app' ? ['db' as typeof use] : []) })).toEqual([
-    ...['db@a prepare all', 'db@b prepare staged', 'app@a prepare all', 'app@b prepare none', 'app@c prepare none'],
-  ]);
+test('only downloads for an instance that takes over a service', () => {
+  const run = fold([plan('app@a', [INSTALL, { ...change('service'), action: 'update' }])], appAfter('db@b', [INSTALL]));
+  expect(movesOf(run)).toContain('app@a prepare never');
 });
 
 test.each([
-  ['user', false, ['db@a converge']],
-  ['command', true, ['db@a prepare all', 'app@a prepare all']],
-  ['mount', true, ['db@a converge']],
-  ['aptRepository', true, ['db@a converge']],
-  ['reboot', true, ['db@a converge']],
-])('with a pending %s on the same host (self-contained: %s)', (kind, isSelfContained, moves) => {
-  expect(movesOf(appAfter('db@a', [INSTALL, change(kind)]), { isSelfContained: () => isSelfContained })).toEqual(moves);
+  ['a new role needs an idle host', {}, null, 'if idle'],
+  ['a running service installs nothing', { applied: 'b'.repeat(64) }, null, 'never'],
+  ['a manual gate installs nothing', {}, 1, 'never'],
+])('behind a canary, %s', (_, canary, gateAt, installs) => {
+  const batches = [{ hosts: ['a'], canary: true }, { hosts: ['b'] }];
+  const run = fold([
+    CREATED,
+    graph(node('db@a', canary as object), node('db@b')),
+    ...['db@a', 'db@b'].map((instance) => plan(instance, [INSTALL])),
+    { event: 'rollout', use: 'db', batches, gateAt, maxFailed: 1, soakMs: 0 } as unknown as RunEvent,
+  ]);
+  expect(movesOf(run)).toEqual(['db@a converge', `db@b prepare ${installs}`]);
+});
+
+test.each([
+  ['user', false, ['x'], []],
+  ['command', true, ['x'], ['web@a prepare if empty']],
+  ['command', true, [], ['web@a prepare never']],
+  ['mount', true, ['x'], []],
+  ['aptRepository', true, ['x'], []],
+  ['reboot', true, ['x'], []],
+])('after a role with a pending %s (self-contained: %s) has installed %j', (kind, isSelfContained, keys, moves) => {
+  const [instance, assignment] = ['app@a', `${RUN}/app@a/prepare/1`];
+  const reported = (report: object) => ({ event: 'reported', instance, report: { assignment, ...report } });
+  const run = fold([
+    CREATED,
+    graph(node('db@b'), node(instance, AFTER_DB), node('web@a', AFTER_DB)),
+    ...[plan('db@b', [INSTALL]), plan(instance, [INSTALL, change(kind)]), plan('web@a', [INSTALL])],
+    { event: 'assigned', instance, assignment },
+    ...keys.map((key) => reported({ report: 'resource', outcome: 'changed', change: change('package', key) })),
+    reported({ report: 'finished', outcome: 'ok' }),
+  ] as RunEvent[]);
+  expect(movesOf(run, { isSelfContained: () => isSelfContained })).toEqual(['db@b converge', ...moves]);
 });
 
 test.each([
@@ -87,7 +104,7 @@ test.each([
 ])('a drain %s', (_, changes, fault, next) => {
   const [instance, assignment] = ['db@a', `${RUN}/db@a/prepare/2`];
   const run = fold([CREATED, graph(node(instance, { parts: ['drain'] })), plan(instance, changes, true)]);
-  expect(movesOf(run)).toEqual(['db@a prepare none']);
+  expect(movesOf(run)).toEqual(['db@a prepare never']);
   const events = [
     { event: 'assigned', instance, assignment },
     { event: 'reported', instance, report: { report: 'finished', assignment, outcome: 'ok', fault } },

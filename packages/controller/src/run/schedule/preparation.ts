@@ -1,17 +1,15 @@
-import { type Change, type HostName, MAX_PREPARATIONS } from '@rolecall/protocol';
-import { instanceId } from '@rolecall/protocol/id-parts';
-import { changesPackageSources } from '@rolecall/protocol/package-transaction';
+import type { Change } from '@rolecall/protocol';
+import { isPackageKind, onlyMarksManual } from '@rolecall/protocol/package-transaction';
 import { barrierId } from '../../plan/graph/graph.ts';
-import { hasDownloads, isNewPackage, isUnobtainable } from '../state/downloads.ts';
+import { changesFoundations, hasDownloads, isUnobtainable } from '../state/downloads.ts';
+import { isFirstStart } from '../state/first-start.ts';
 import type { InstanceState } from '../state/instance-state.ts';
 import { isUnstaged, isUp } from '../state/instance-status.ts';
 import { drainsItself } from '../state/interruptions.ts';
-import { blockedForGood } from './availability.ts';
 import { batch } from './gates/batch.ts';
-import { earlyJob } from './gates/early-job.ts';
 import { isHeld } from './gates/gates.ts';
 import { calendar, paused } from './gates/pause.ts';
-import { end, type Installable, type Move } from './move.ts';
+import { end, type Installs, type Move } from './move.ts';
 import { needsBaseline } from './rollout-moves.ts';
 import type { RoundIndex } from './round-index.ts';
 import { areTogether } from './together.ts';
@@ -20,10 +18,7 @@ import { missingFor } from './upstream.ts';
 /** Limits the load on mirrors and registries. Other instances follow as these finish, unless their turn comes first. */
 const MAX_EARLY_AT_ONCE = 200;
 
-/** Kinds that decide where a download comes from or where it lands. */
-const FOUNDATIONS = new Set(['filesystem', 'mount', 'firewall', 'hostsEntry']);
-
-const changesFoundations = (change: Change): boolean => FOUNDATIONS.has(change.kind) || changesPackageSources(change);
+const isNewPackage = ({ kind, action }: Change): boolean => kind === 'package' && action === 'create';
 
 /** Whether another instance on the host has work left that an installation or a download could depend on. */
 function mayAffectOthers(other: InstanceState, index: RoundIndex): boolean {
@@ -48,45 +43,36 @@ function predecessorsOf(node: InstanceState, index: RoundIndex): readonly Instan
 }
 
 function mayPrepareEarly(node: InstanceState, index: RoundIndex): boolean {
-  if (node.phase !== 'waiting' || node.preparation !== undefined || node.step !== undefined || !hasDownloads(node))
-    return false;
-  const after = index.preparing?.orderedAfter(node.use) ?? [];
+  if (node.preparation !== undefined || node.step !== undefined) return false;
+  if (index.isAway(node.host) || index.preparationCount >= MAX_EARLY_AT_ONCE) return false;
   return (
-    missingFor(index, { after }).count === 0 &&
-    !node.planned?.changes.some(changesFoundations) &&
+    missingFor(index, { use: node.use, after: index.preparing?.orderedAfter(node.use) ?? [] }).count === 0 &&
     !predecessorsOf(node, index).some((other) => mayAffectOthers(other, index))
   );
 }
 
-/** Whether a dependency is being rolled out in batches that do not include the instance's host. */
-const followsRollout = ({ use, host }: InstanceState, index: RoundIndex): boolean =>
-  (index.preparing?.upstreamOf(use) ?? []).some((other) => {
-    const progress = index.rollouts.progressOf(other);
-    return (
-      progress?.current !== undefined &&
-      progress.rollout.batches.length > 1 &&
-      index.get(instanceId(other, host))?.batch == null
-    );
-  });
-
-/** Staging is exempt from a use's own batches, early jobs and baselines, so its packages are too. */
-function installableOf(node: InstanceState, index: RoundIndex): Installable {
-  const isNew = node.applied === null && node.formerly.length === 0 && index.run.created?.intent.is === 'converge';
-  const change = { ...node, staged: true };
-  const isInLaterBatch = (other: InstanceState): boolean =>
-    other.phase !== 'ended' && batch.holds({ ...other, staged: true }, index) !== undefined;
-  if (!isNew || index.placed(change).interruptions.length > 0 || index.obstacleTo(change)?.elsewhere) return 'none';
-  if (blockedForGood(node, index) || followsRollout(node, index) || predecessorsOf(node, index).some(isInLaterBatch))
-    return 'none';
-  return isInLaterBatch(node) || earlyJob.holds(change, index) || needsBaseline(index.run, change) ? 'staged' : 'all';
+/** No package overtakes another on its host, because the first may be what satisfies a dependency of the second. */
+function wouldOvertakePackages(node: InstanceState, onHost: readonly InstanceState[]): boolean {
+  const installed = new Set(onHost.flatMap(({ preparation }) => preparation?.installed ?? []));
+  const isPending = (change: Change): boolean =>
+    isPackageKind(change.kind) && !onlyMarksManual(change) && !installed.has(change.key);
+  const position = onHost.findIndex(({ instance }) => instance === node.instance);
+  return onHost.slice(0, position).some((other) => other.phase === 'waiting' && other.planned?.changes.some(isPending));
 }
 
-/** Whether the host is idle, apart from the preparations that this round has given it. */
-function hasRoom(host: HostName, index: RoundIndex): boolean {
-  const holders = index.holdersOf(host);
-  const isJustChosen = ({ instance, preparation }: InstanceState): boolean =>
-    preparation !== index.run.instances.get(instance)?.preparation;
-  return holders.length < MAX_PREPARATIONS && holders.every(isJustChosen);
+/** A rollout protects whatever runs on the hosts that it holds back, and the members that its role already has. */
+function installsOf(node: InstanceState, index: RoundIndex): Installs {
+  const onHost = index.onHost(node.host);
+  if (!isFirstStart(node) || index.run.created?.intent.is !== 'converge' || wouldOvertakePackages(node, onHost))
+    return 'never';
+  const heldBack = onHost
+    .filter(({ phase }) => phase === 'waiting')
+    .map((other) => ({ ...other, staged: true }))
+    .filter((other) => batch.holds(other, index) !== undefined || needsBaseline(index.run, other));
+  const mayPass = ({ use }: InstanceState): boolean =>
+    index.tallyOf(use)?.count('existing') === 0 && index.run.rollouts.get(use)?.gateAt === null;
+  if (heldBack.length === 0) return 'if empty';
+  return heldBack.every(mayPass) ? 'if idle' : 'never';
 }
 
 /** Whether the instance is about to take a member out of service. Its early downloads may have been deleted since. */
@@ -100,13 +86,11 @@ export function prepare(node: InstanceState, index: RoundIndex): Move | undefine
   // Only staging brings members that change together back in step.
   if (!isUnstaged(node) && areTogether(node, index.tallyOf(node.use))) return undefined;
   if (preparation?.isFinal) return isUnobtainable(node) ? end(node, 'failed', preparation.fault) : undefined;
-  if (!hasRoom(host, index) || paused.holds(node, index) || calendar.holds(node, index)) return undefined;
-  const isEarly = isHeld(node, index);
-  const hasCapacity = !index.isAway(host) && index.preparationCount < MAX_EARLY_AT_ONCE;
-  if (!isEarly && mayDrain(node)) return { do: 'prepare', instance, installable: 'none', isFinal: true };
-  if (!hasCapacity || !mayPrepareEarly(node, index)) return undefined;
-  const hasCompany = index.onHost(host).some((other) => other.instance !== instance && mayPrepareEarly(other, index));
-  return isEarly || hasCompany
-    ? { do: 'prepare', instance, installable: installableOf(node, index), isFinal: false }
-    : undefined;
+  if (index.holderOf(host) || paused.holds(node, index) || calendar.holds(node, index)) return undefined;
+  if (!isHeld(node, index))
+    return mayDrain(node) ? { do: 'prepare', instance, installs: 'never', isFinal: true } : undefined;
+  if (!mayPrepareEarly(node, index)) return undefined;
+  const installs = installsOf(node, index);
+  const isUseless = installs === 'never' && node.planned?.changes.some(changesFoundations);
+  return isUseless ? undefined : { do: 'prepare', instance, installs, isFinal: false };
 }

@@ -13,6 +13,7 @@ import type { DownMember } from '../../plan/availability/health-checker.ts';
 import { cached } from '../../plan/cached.ts';
 import { barrierId } from '../../plan/graph/graph.ts';
 import { conflictingLock, type HeldLock } from '../../store/runs/locks.ts';
+import { firstStarts } from '../state/first-start.ts';
 import type { InstanceState } from '../state/instance-state.ts';
 import { holdsHost, isDown, isEstablished, isUnstaged, isUp } from '../state/instance-status.ts';
 import { allowsDowntime } from '../state/intent.ts';
@@ -44,13 +45,16 @@ export class RoundIndex {
   readonly interruptions: InterruptionIndex;
   readonly site: string;
   readonly preparing: Environment['preparing'];
+  /** The uses whose first start need not follow their order, or wait for some of their dependencies. */
+  readonly startingTogether: ReadonlySet<UseName>;
+  readonly startingEarly: ReadonlySet<UseName>;
   /** The number of instances that are being prepared. */
   preparationCount = 0;
   readonly #foundDown = new Map<string, ReadonlyMap<InstanceId, DownMember['state']>>();
   readonly #tallies = new Map<UseName, Tally>();
   /** Tallies by barrier id, for dependencies on a whole use. */
   readonly #barriers = new Map<InstanceId, Tally>();
-  readonly #holders = new Map<HostName, InstanceState[]>();
+  readonly #holders = new Map<HostName, InstanceState>();
   readonly #locks = new Map<LockName, Map<InstanceId, InstanceState>>();
   readonly #environment: Environment;
   /** For each job with an unsettled attempt, the instances that must run before it. */
@@ -64,6 +68,8 @@ export class RoundIndex {
     this.#environment = environment;
     this.preparing = environment.preparing;
     this.rollouts = new RolloutIndex(run, environment.now, environment.calendars);
+    this.startingTogether = firstStarts(run, 'startsTogether');
+    this.startingEarly = firstStarts(run, 'startsWithout');
     this.site = run.created?.site ?? '';
     const all = run.instances.values();
     this.interruptions = new InterruptionIndex(all);
@@ -226,12 +232,7 @@ export class RoundIndex {
 
   /** Returns the instance that is changing the host or has drained it. */
   holderOf(host: HostName): InstanceState | undefined {
-    return this.#holders.get(host)?.[0];
-  }
-
-  /** Only preparations share a host. */
-  holdersOf(host: HostName): readonly InstanceState[] {
-    return this.#holders.get(host) ?? [];
+    return this.#holders.get(host);
   }
 
   onHost(host: HostName): readonly InstanceState[] {
@@ -245,10 +246,7 @@ export class RoundIndex {
       if (holdsLocks(now)) this.#locks.set(name, (others ?? new Map()).set(now.instance, now));
       else others?.delete(now.instance);
     }
-    const before = this.#holders.get(now.host);
-    const holds = holdsHost(now);
-    if (before === undefined && !holds) return;
-    const others = (before ?? []).filter(({ instance }) => instance !== now.instance);
-    this.#holders.set(now.host, holds ? [...others, now] : others);
+    if (holdsHost(now)) this.#holders.set(now.host, now);
+    else if (this.#holders.get(now.host)?.instance === now.instance) this.#holders.delete(now.host);
   }
 }

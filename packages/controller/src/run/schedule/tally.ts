@@ -1,4 +1,5 @@
 import { sharedReasons } from '../../plan/changes/disturbance.ts';
+import { isFirstStart } from '../state/first-start.ts';
 import type { InstanceState } from '../state/instance-state.ts';
 import {
   followsOtherClusters,
@@ -29,13 +30,15 @@ export const sharedRestartReasons = ({ planned, togetherOn }: Planned): readonly
 const failedInRun = (member: InstanceState): boolean =>
   isLost(member) && (member.outcome === 'failed' || wasTouched(member));
 
+const blocksBarrier = (member: InstanceState): boolean =>
+  !member.gone && member.job?.background !== true && isMissing(member);
+
 /** The categories in which a use's members are counted. */
 const COUNTED = {
   notUp: (member: InstanceState) => !isUp(member),
-  /** Blocks the use's barrier. Members removed from the site do not count. */
-  missing: (member: InstanceState) => !member.gone && isMissing(member),
+  missing: (member: InstanceState) => blocksBarrier(member),
   /** Missing for the rest of the run. */
-  broken: (member: InstanceState) => !member.gone && member.phase === 'ended' && isMissing(member),
+  broken: (member: InstanceState) => member.phase === 'ended' && blocksBarrier(member),
   down: isDown,
   lost: isLost,
   failedInRun,
@@ -63,6 +66,8 @@ const COUNTED = {
   forAll: (member: InstanceState) =>
     member.togetherOn !== undefined && (!member.formed || sharedRestartReasons(member).length > 0),
   stopped: isStopped,
+  /** Has been applied before, or takes over a service. */
+  existing: (member: InstanceState) => !isFirstStart(member),
 } as const;
 
 export type Counted = keyof typeof COUNTED;
@@ -81,6 +86,11 @@ export class Tally {
   put(rank: number, now: InstanceState): void {
     this.#members[rank] = now;
     for (const [category, ranks] of this.#ranks) ranks.put(rank, COUNTED[category](now));
+  }
+
+  /** The first member in rollout order. */
+  get leader(): InstanceState | undefined {
+    return this.#members[0];
   }
 
   count(category: Counted): number {

@@ -1,3 +1,4 @@
+import type { InstanceId } from '@rolecall/protocol';
 import { jobOf } from '@rolecall/protocol/id-parts';
 import { isBarrier, useOfBarrier } from '../../plan/graph/graph.ts';
 import type { InstanceState } from '../state/instance-state.ts';
@@ -12,17 +13,30 @@ export const upstreamOf = ({ instances }: RunState, { after }: InstanceState): r
     isBarrier(id) ? instances.ofWhole(useOfBarrier(id)).filter(({ gone }) => !gone) : (instances.get(id) ?? []),
   );
 
+type Dependent = Pick<InstanceState, 'use' | 'after'>;
+
+/** A use that starts early passes its dependencies on, because it is of no use to others until they are up too. */
+function dependenciesOf(index: RoundIndex, { use, after }: Dependent): readonly InstanceId[] {
+  if (index.startingEarly.size === 0) return after;
+  const inherited = after.flatMap((id) => {
+    const other = useOfBarrier(id);
+    const member = other !== use && index.startingEarly.has(other) && index.tallyOf(other)?.leader;
+    return member ? dependenciesOf(index, member) : [];
+  });
+  return [...new Set([...after, ...inherited])];
+}
+
 /**
  * Returns the number of an instance's dependencies that are not up, and the first of them. Instances outside the run
  * count as up.
  */
 export function missingFor(
   index: RoundIndex,
-  { after }: Pick<InstanceState, 'after'>,
+  node: Dependent,
 ): { readonly count: number; readonly first: InstanceState | undefined } {
   let count = 0;
   let first: InstanceState | undefined;
-  for (const id of after) {
+  for (const id of dependenciesOf(index, node)) {
     const tally = membersBehind(index, id);
     const other = tally === undefined ? oneMissing(index, id) : tally.first('missing');
     count += tally?.count('missing') ?? (other === undefined ? 0 : 1);
@@ -36,8 +50,8 @@ export const openBefore = (index: RoundIndex, { after }: InstanceState): Instanc
   after.flatMap((id) => index.get(id) ?? []).find(({ phase }) => phase !== 'ended');
 
 /** Returns the first dependency that can no longer come up in this run. */
-export function brokenFor(index: RoundIndex, { after }: InstanceState): InstanceState | undefined {
-  for (const id of after) {
+export function brokenFor(index: RoundIndex, node: InstanceState): InstanceState | undefined {
+  for (const id of dependenciesOf(index, node)) {
     const tally = membersBehind(index, id);
     const other = tally === undefined ? oneMissing(index, id) : tally.first('broken');
     if (other?.phase === 'ended') return other;

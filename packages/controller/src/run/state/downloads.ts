@@ -1,10 +1,8 @@
 import { type Change, MAX_DOWNLOADS } from '@rolecall/protocol';
 import { isFetchError } from '@rolecall/protocol/fetch-errors';
-import { transactionsOf } from '@rolecall/protocol/package-transaction';
+import { changesPackageSources, transactionsOf } from '@rolecall/protocol/package-transaction';
 import type { Preparation } from '@rolecall/protocol/preparation';
 import type { InstanceState } from './instance-state.ts';
-
-type Planned = Pick<InstanceState, 'planned'>;
 
 /** The built-in kinds whose providers have `download`. */
 const DOWNLOADING_KINDS = new Set(['artifact', 'container', 'compose']);
@@ -32,8 +30,10 @@ export function hasDownloads({ planned, job }: InstanceState): boolean {
   return answers.get(planned) === true;
 }
 
-export function downloadsOf({ planned }: Planned): Preparation {
-  const changes = planned?.changes ?? [];
+/** Only the last attempt before a drain downloads from sources that are about to change. */
+export function downloadsOf({ planned, preparation }: Pick<InstanceState, 'planned' | 'preparation'>): Preparation {
+  const all = planned?.changes ?? [];
+  const changes = preparation?.isFinal === false && all.some(changesFoundations) ? [] : all;
   return {
     packages: changes.flatMap(packagesFor).slice(0, MAX_DOWNLOADS),
     resources: changes
@@ -43,11 +43,11 @@ export function downloadsOf({ planned }: Planned): Preparation {
   };
 }
 
-/** Whether a change installs a package, and is known to do nothing but add packages. */
-export const isNewPackage = (change: Change): boolean =>
-  change.kind === 'package' &&
-  change.action === 'create' &&
-  transactionsOf(change).every(({ steps, unknown }) => !unknown && steps.every(({ action }) => action === 'install'));
+/** Kinds that decide where a download comes from or where it lands. */
+const FOUNDATIONS = new Set(['filesystem', 'mount', 'firewall', 'hostsEntry']);
+
+export const changesFoundations = (change: Change): boolean =>
+  FOUNDATIONS.has(change.kind) || changesPackageSources(change);
 
 /** Whether a download has failed that the change would repeat as it is. An earlier resource could set up a proxy or a login. */
 export function isUnobtainable({ planned, preparation }: InstanceState): boolean {

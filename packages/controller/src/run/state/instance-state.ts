@@ -36,6 +36,7 @@ export type Phase =
 export interface PreparationState {
   /** Whether it was the last try, just before a drain. */
   readonly isFinal: boolean;
+  /** The packages that were installed early. */
   readonly installed: readonly string[];
   /** Null if everything was downloaded. Undefined until that is known. */
   readonly fault?: Fault | null;

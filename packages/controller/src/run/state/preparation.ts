@@ -1,6 +1,7 @@
 import type { Report, RunEventOf } from '@rolecall/protocol';
 import { partsOfAssignment } from '@rolecall/protocol/id-parts';
 import type { InstanceState } from './instance-state.ts';
+import { withSideEffects } from './side-effects.ts';
 
 /** The attempts in the IDs of preparations. An instance may have either, or both. */
 export const EARLY_ATTEMPT = 1;
@@ -25,7 +26,7 @@ export function preparationAssigned(
   return { assignment, accepted: false, phase: 'staging', handed: catalog, preparation };
 }
 
-/** Only a failed installation fails the instance. After anything else, it waits for its turn. */
+/** Whatever happens, the instance goes on to wait for its turn. */
 export function preparationReported(
   before: InstanceState,
   report: Exclude<Report, { report: 'command' }>,
@@ -35,18 +36,15 @@ export function preparationReported(
   if (report.report === 'accepted') return { accepted: true };
   const { outcome, fault = null } = report;
   if (report.report === 'resource') {
-    if (outcome !== 'changed') return { wrote: true, result: 'failed' };
-    const installed = [...preparation.installed, report.change.key];
-    return {
-      wrote: true,
-      result: before.result === 'failed' ? 'failed' : 'changed',
-      preparation: { ...preparation, installed },
-    };
+    if (outcome !== 'changed') return outcome === 'ok' ? {} : { wrote: true };
+    const { kind, key } = report.change;
+    const installed = kind === 'package' ? [...preparation.installed, key] : preparation.installed;
+    return { wrote: true, result: 'changed', preparation: { ...preparation, installed } };
   }
-  if (before.result === 'failed') return { assignment: null, phase: 'settled', fault };
   return {
     assignment: null,
     phase: 'waiting',
     preparation: outcome === 'cancelled' ? preparation : { ...preparation, fault },
+    ...withSideEffects(before, report),
   };
 }

@@ -1,7 +1,7 @@
 import type { Host } from '../../contract/host.ts';
 import { commandFailed, succeeded } from '../../host/checked.ts';
 import type { PackageManager, Upgradable } from '../manager.ts';
-import { download, inspectQuietInstall } from './archives.ts';
+import { download } from './archives.ts';
 import { availableVersions, candidatesOf, phasedAmong } from './candidates.ts';
 import { updateLists } from './commands.ts';
 import { needsRefresh } from './errors.ts';
@@ -32,7 +32,6 @@ export const aptManager = (host: Host): PackageManager => ({
   simulate: (what, request) => simulate(host, what, request),
   commit: (what, prepare) => commit(host, what, prepare),
   download: (what, packages) => download(host, what, packages),
-  inspectQuietInstall: (packages) => inspectQuietInstall(host, packages),
   needsRefresh,
   refresh: (what) => updateLists(host, what),
   setHold: (names, hold) =>

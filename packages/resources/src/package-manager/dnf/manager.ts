@@ -74,8 +74,6 @@ export const dnfManager = (host: Host): PackageManager => ({
   simulate: (what, request) => simulate(host, what, request),
   commit: (what, prepare) => commit(host, what, prepare),
   download: (what, packages) => download(host, what, packages),
-  // Scriptlets and presets are not inspected.
-  inspectQuietInstall: async () => undefined,
   needsRefresh: (error) =>
     error instanceof ResourceError && ['package_not_found', 'package_metadata'].includes(error.code),
   refresh: (what) => refresh(host, what),

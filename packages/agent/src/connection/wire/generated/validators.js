@@ -10,10 +10,10 @@ const pattern11 = new RegExp("^[a-z][a-z0-9-]{0,62}(\\.[a-z][a-z0-9-]{0,40})?@[a
 const pattern13 = new RegExp("^[A-Za-z0-9._-]+(\\/[A-Za-z0-9._-]+)*$", "u");
 const pattern14 = new RegExp("^$|^(?:[0-9a-zA-Z+/]{4})*(?:(?:[0-9a-zA-Z+/]{2}==)|(?:[0-9a-zA-Z+/]{3}=))?$", "u");
 const pattern19 = new RegExp("^[0-9a-z-]{4,40}\\/[a-z0-9.-]{1,110}@[a-z0-9-]{1,63}\\/(prepare|stage|drain|converge|undrain|job)\\/[0-9]{1,6}$", "u");
-const pattern29 = new RegExp("^https?:\\/\\/[^\\s/?#][^\\s]*$", "u");
-const pattern30 = new RegExp("^[A-Za-z0-9_.:-]{1,260}$", "u");
-const pattern31 = new RegExp("^[a-z_][a-z0-9_-]{0,31}$", "u");
-const pattern35 = new RegExp("^[0-9a-f]{12}$", "u");
+const pattern28 = new RegExp("^https?:\\/\\/[^\\s/?#][^\\s]*$", "u");
+const pattern29 = new RegExp("^[A-Za-z0-9_.:-]{1,260}$", "u");
+const pattern30 = new RegExp("^[a-z_][a-z0-9_-]{0,31}$", "u");
+const pattern34 = new RegExp("^[0-9a-f]{12}$", "u");
 
 function validate20(data, {instancePath=""}={}){
 let vErrors = null;
@@ -1604,7 +1604,7 @@ return refuse(validate20, instancePath+path43, lacking(missing11));
 else {
 const _errs163 = errors;
 for(const key11 in data61){
-if(!(((key11 === "packages") || (key11 === "resources")) || (key11 === "installs"))){
+if(!((((key11 === "packages") || (key11 === "resources")) || (key11 === "install")) || (key11 === "installs"))){
 return refuse(validate20, instancePath+path43, 0);
 break;
 }
@@ -1747,61 +1747,77 @@ else {
 var valid30 = true;
 }
 if(valid30){
-if(data61.installs !== undefined){
-let data68 = data61.installs;
+if(data61.install !== undefined){
+let data68 = data61.install;
 const _errs177 = errors;
 if(true){
-if(isArray(data68)){
-if(data68.length > 16){
-return refuse(validate20, instancePath+path48, 37);
-}
-else {
-var valid34 = true;
-const len11 = data68.length;
-for(let i11=0; i11<len11; i11++){
-let data69 = data68[i11];
-const _errs179 = errors;
-if(true){
-if(isTable(data69)){
+if(isTable(data68)){
 let missing13;
-if(((data69.assignment === undefined) && (missing13 = "assignment")) || ((data69.packages === undefined) && (missing13 = "packages"))){
-return refuse(validate20, instancePath+path49 + i11, lacking(missing13));
+if((((((data68.writable === undefined) && (missing13 = "writable")) || ((data68.unstarted === undefined) && (missing13 = "unstarted"))) || ((data68.units === undefined) && (missing13 = "units"))) || ((data68.directories === undefined) && (missing13 = "directories"))) || ((data68.mustBeIdle === undefined) && (missing13 = "mustBeIdle"))){
+return refuse(validate20, instancePath+path48, lacking(missing13));
 }
 else {
-const _errs181 = errors;
-for(const key13 in data69){
-if(!((key13 === "assignment") || (key13 === "packages"))){
-return refuse(validate20, instancePath+path49 + i11, 0);
+const _errs179 = errors;
+for(const key13 in data68){
+if(!(((((key13 === "writable") || (key13 === "unstarted")) || (key13 === "units")) || (key13 === "directories")) || (key13 === "mustBeIdle"))){
+return refuse(validate20, instancePath+path48, 0);
 break;
 }
 }
-if(_errs181 === errors){
-if(data69.assignment !== undefined){
-let data70 = data69.assignment;
-const _errs182 = errors;
+if(_errs179 === errors){
+if(data68.writable !== undefined){
+let data69 = data68.writable;
+const _errs180 = errors;
 if(true){
-if(isString(data70)){
-if(!pattern19.test(data70)){
-return refuse(validate20, instancePath+path49 + i11+path42, 35);
-}
-}
-else {
-return refuse(validate20, instancePath+path49 + i11+path42, 1);
-}
-}
-var valid35 = _errs182 === errors;
+if(isArray(data69)){
+if(data69.length > 1500){
+return refuse(validate20, instancePath+path49, 36);
 }
 else {
 var valid35 = true;
+const len11 = data69.length;
+for(let i11=0; i11<len11; i11++){
+let data70 = data69[i11];
+const _errs182 = errors;
+if(!(isInteger(data70))){
+return refuse(validate20, instancePath+path50 + i11, 3);
 }
-if(valid35){
-if(data69.packages !== undefined){
-let data71 = data69.packages;
+if(errors === _errs182){
+if(isNumber(data70)){
+if(data70 > 9007199254740991 || isNaN(data70)){
+return refuse(validate20, instancePath+path50 + i11, 4);
+}
+else {
+if(data70 < 0 || isNaN(data70)){
+return refuse(validate20, instancePath+path50 + i11, 7);
+}
+}
+}
+}
+var valid35 = _errs182 === errors;
+if(!valid35){
+break;
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+path49, 14);
+}
+}
+var valid34 = _errs180 === errors;
+}
+else {
+var valid34 = true;
+}
+if(valid34){
+if(data68.unstarted !== undefined){
+let data71 = data68.unstarted;
 const _errs184 = errors;
 if(true){
 if(isArray(data71)){
-if(data71.length > 500){
-return refuse(validate20, instancePath+path49 + i11+path29, 29);
+if(data71.length > 1500){
+return refuse(validate20, instancePath+path51, 36);
 }
 else {
 var valid36 = true;
@@ -1810,75 +1826,13 @@ for(let i12=0; i12<len12; i12++){
 let data72 = data71[i12];
 const _errs186 = errors;
 if(true){
-if(isTable(data72)){
-let missing14;
-if((((data72.name === undefined) && (missing14 = "name")) || ((data72.version === undefined) && (missing14 = "version"))) || ((data72.start === undefined) && (missing14 = "start"))){
-return refuse(validate20, instancePath+path49 + i11+path50 + i12, lacking(missing14));
-}
-else {
-const _errs188 = errors;
-for(const key14 in data72){
-if(!(((key14 === "name") || (key14 === "version")) || (key14 === "start"))){
-return refuse(validate20, instancePath+path49 + i11+path50 + i12, 0);
-break;
-}
-}
-if(_errs188 === errors){
-if(data72.name !== undefined){
-let data73 = data72.name;
-const _errs189 = errors;
-if(true){
-if(isString(data73)){
-if(isLonger(data73, 250)){
-return refuse(validate20, instancePath+path49 + i11+path50 + i12+path22, 31);
+if(isString(data72)){
+if(isLonger(data72, 250)){
+return refuse(validate20, instancePath+path52 + i12, 31);
 }
 }
 else {
-return refuse(validate20, instancePath+path49 + i11+path50 + i12+path22, 1);
-}
-}
-var valid37 = _errs189 === errors;
-}
-else {
-var valid37 = true;
-}
-if(valid37){
-if(data72.version !== undefined){
-let data74 = data72.version;
-const _errs191 = errors;
-if(true){
-if(isString(data74)){
-if(isLonger(data74, 200)){
-return refuse(validate20, instancePath+path49 + i11+path50 + i12+path23, 25);
-}
-}
-else {
-return refuse(validate20, instancePath+path49 + i11+path50 + i12+path23, 1);
-}
-}
-var valid37 = _errs191 === errors;
-}
-else {
-var valid37 = true;
-}
-if(valid37){
-if(data72.start !== undefined){
-const _errs193 = errors;
-if(typeof data72.start !== "boolean"){
-return refuse(validate20, instancePath+path49 + i11+path50 + i12+path51, 28);
-}
-var valid37 = _errs193 === errors;
-}
-else {
-var valid37 = true;
-}
-}
-}
-}
-}
-}
-else {
-return refuse(validate20, instancePath+path49 + i11+path50 + i12, 18);
+return refuse(validate20, instancePath+path52 + i12, 1);
 }
 }
 var valid36 = _errs186 === errors;
@@ -1889,37 +1843,142 @@ break;
 }
 }
 else {
-return refuse(validate20, instancePath+path49 + i11+path29, 14);
+return refuse(validate20, instancePath+path51, 14);
 }
 }
-var valid35 = _errs184 === errors;
-}
-else {
-var valid35 = true;
-}
-}
-}
-}
+var valid34 = _errs184 === errors;
 }
 else {
-return refuse(validate20, instancePath+path49 + i11, 18);
+var valid34 = true;
+}
+if(valid34){
+if(data68.units !== undefined){
+let data73 = data68.units;
+const _errs188 = errors;
+if(true){
+if(isArray(data73)){
+if(data73.length > 100){
+return refuse(validate20, instancePath+path53, 37);
+}
+else {
+var valid37 = true;
+const len13 = data73.length;
+for(let i13=0; i13<len13; i13++){
+let data74 = data73[i13];
+const _errs190 = errors;
+if(true){
+if(isString(data74)){
+if(isLonger(data74, 250)){
+return refuse(validate20, instancePath+path54 + i13, 31);
 }
 }
-var valid34 = _errs179 === errors;
-if(!valid34){
+else {
+return refuse(validate20, instancePath+path54 + i13, 1);
+}
+}
+var valid37 = _errs190 === errors;
+if(!valid37){
 break;
 }
 }
 }
 }
 else {
-return refuse(validate20, instancePath+path48, 14);
+return refuse(validate20, instancePath+path53, 14);
+}
+}
+var valid34 = _errs188 === errors;
+}
+else {
+var valid34 = true;
+}
+if(valid34){
+if(data68.directories !== undefined){
+let data75 = data68.directories;
+const _errs192 = errors;
+if(true){
+if(isArray(data75)){
+if(data75.length > 100){
+return refuse(validate20, instancePath+path55, 37);
+}
+else {
+var valid38 = true;
+const len14 = data75.length;
+for(let i14=0; i14<len14; i14++){
+let data76 = data75[i14];
+const _errs194 = errors;
+if(true){
+if(isString(data76)){
+if(isLonger(data76, 250)){
+return refuse(validate20, instancePath+path56 + i14, 31);
+}
+}
+else {
+return refuse(validate20, instancePath+path56 + i14, 1);
+}
+}
+var valid38 = _errs194 === errors;
+if(!valid38){
+break;
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+path55, 14);
+}
+}
+var valid34 = _errs192 === errors;
+}
+else {
+var valid34 = true;
+}
+if(valid34){
+if(data68.mustBeIdle !== undefined){
+const _errs196 = errors;
+if(typeof data68.mustBeIdle !== "boolean"){
+return refuse(validate20, instancePath+"/preparation/install/mustBeIdle", 28);
+}
+var valid34 = _errs196 === errors;
+}
+else {
+var valid34 = true;
+}
+}
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+path48, 18);
 }
 }
 var valid30 = _errs177 === errors;
 }
 else {
 var valid30 = true;
+}
+if(valid30){
+if(data61.installs !== undefined){
+let data78 = data61.installs;
+const _errs198 = errors;
+if(true){
+if(isArray(data78)){
+if(data78.length > 16){
+return refuse(validate20, instancePath+path57, 38);
+}
+}
+else {
+return refuse(validate20, instancePath+path57, 14);
+}
+}
+var valid30 = _errs198 === errors;
+}
+else {
+var valid30 = true;
+}
 }
 }
 }
@@ -1937,115 +1996,115 @@ var valid27 = true;
 }
 if(valid27){
 if(data.packages !== undefined){
-let data76 = data.packages;
-const _errs195 = errors;
+let data79 = data.packages;
+const _errs200 = errors;
 if(true){
-if(isTable(data76)){
-let missing15;
-if((data76.declared === undefined) && (missing15 = "declared")){
-return refuse(validate20, instancePath+path29, lacking(missing15));
+if(isTable(data79)){
+let missing14;
+if((data79.declared === undefined) && (missing14 = "declared")){
+return refuse(validate20, instancePath+path29, lacking(missing14));
 }
 else {
-const _errs197 = errors;
-for(const key15 in data76){
-if(!((((key15 === "declared") || (key15 === "planned")) || (key15 === "exact")) || (key15 === "unknownFrom"))){
+const _errs202 = errors;
+for(const key14 in data79){
+if(!((((key14 === "declared") || (key14 === "planned")) || (key14 === "exact")) || (key14 === "unknownFrom"))){
 return refuse(validate20, instancePath+path29, 0);
 break;
 }
 }
-if(_errs197 === errors){
-if(data76.declared !== undefined){
-let data77 = data76.declared;
-const _errs198 = errors;
+if(_errs202 === errors){
+if(data79.declared !== undefined){
+let data80 = data79.declared;
+const _errs203 = errors;
 if(true){
-if(isArray(data77)){
-if(data77.length > 1000){
+if(isArray(data80)){
+if(data80.length > 1000){
 return refuse(validate20, instancePath+path30, 30);
 }
 else {
-var valid39 = true;
-const len13 = data77.length;
-for(let i13=0; i13<len13; i13++){
-let data78 = data77[i13];
-const _errs200 = errors;
+var valid40 = true;
+const len15 = data80.length;
+for(let i15=0; i15<len15; i15++){
+let data81 = data80[i15];
+const _errs205 = errors;
 if(true){
-if(isTable(data78)){
-let missing16;
-if((data78.name === undefined) && (missing16 = "name")){
-return refuse(validate20, instancePath+path31 + i13, lacking(missing16));
+if(isTable(data81)){
+let missing15;
+if((data81.name === undefined) && (missing15 = "name")){
+return refuse(validate20, instancePath+path31 + i15, lacking(missing15));
 }
 else {
-const _errs202 = errors;
-for(const key16 in data78){
-if(!(((key16 === "name") || (key16 === "version")) || (key16 === "absent"))){
-return refuse(validate20, instancePath+path31 + i13, 0);
+const _errs207 = errors;
+for(const key15 in data81){
+if(!(((key15 === "name") || (key15 === "version")) || (key15 === "absent"))){
+return refuse(validate20, instancePath+path31 + i15, 0);
 break;
 }
 }
-if(_errs202 === errors){
-if(data78.name !== undefined){
-let data79 = data78.name;
-const _errs203 = errors;
+if(_errs207 === errors){
+if(data81.name !== undefined){
+let data82 = data81.name;
+const _errs208 = errors;
 if(true){
-if(isString(data79)){
-if(isLonger(data79, 250)){
-return refuse(validate20, instancePath+path31 + i13+path22, 31);
+if(isString(data82)){
+if(isLonger(data82, 250)){
+return refuse(validate20, instancePath+path31 + i15+path22, 31);
 }
 }
 else {
-return refuse(validate20, instancePath+path31 + i13+path22, 1);
+return refuse(validate20, instancePath+path31 + i15+path22, 1);
 }
 }
-var valid40 = _errs203 === errors;
+var valid41 = _errs208 === errors;
 }
 else {
-var valid40 = true;
+var valid41 = true;
 }
-if(valid40){
-if(data78.version !== undefined){
-let data80 = data78.version;
-const _errs205 = errors;
+if(valid41){
+if(data81.version !== undefined){
+let data83 = data81.version;
+const _errs210 = errors;
 if(true){
-if(isString(data80)){
-if(isLonger(data80, 200)){
-return refuse(validate20, instancePath+path31 + i13+path23, 25);
+if(isString(data83)){
+if(isLonger(data83, 200)){
+return refuse(validate20, instancePath+path31 + i15+path23, 25);
 }
 }
 else {
-return refuse(validate20, instancePath+path31 + i13+path23, 1);
+return refuse(validate20, instancePath+path31 + i15+path23, 1);
+}
+}
+var valid41 = _errs210 === errors;
+}
+else {
+var valid41 = true;
+}
+if(valid41){
+if(data81.absent !== undefined){
+let data84 = data81.absent;
+const _errs212 = errors;
+if(typeof data84 !== "boolean"){
+return refuse(validate20, instancePath+path31 + i15+path32, 28);
+}
+if(true !== data84){
+return refuse(validate20, instancePath+path31 + i15+path32, 2);
+}
+var valid41 = _errs212 === errors;
+}
+else {
+var valid41 = true;
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+path31 + i15, 18);
 }
 }
 var valid40 = _errs205 === errors;
-}
-else {
-var valid40 = true;
-}
-if(valid40){
-if(data78.absent !== undefined){
-let data81 = data78.absent;
-const _errs207 = errors;
-if(typeof data81 !== "boolean"){
-return refuse(validate20, instancePath+path31 + i13+path32, 28);
-}
-if(true !== data81){
-return refuse(validate20, instancePath+path31 + i13+path32, 2);
-}
-var valid40 = _errs207 === errors;
-}
-else {
-var valid40 = true;
-}
-}
-}
-}
-}
-}
-else {
-return refuse(validate20, instancePath+path31 + i13, 18);
-}
-}
-var valid39 = _errs200 === errors;
-if(!valid39){
+if(!valid40){
 break;
 }
 }
@@ -2055,38 +2114,38 @@ else {
 return refuse(validate20, instancePath+path30, 14);
 }
 }
-var valid38 = _errs198 === errors;
+var valid39 = _errs203 === errors;
 }
 else {
-var valid38 = true;
+var valid39 = true;
 }
-if(valid38){
-if(data76.planned !== undefined){
-let data82 = data76.planned;
-const _errs209 = errors;
+if(valid39){
+if(data79.planned !== undefined){
+let data85 = data79.planned;
+const _errs214 = errors;
 if(true){
-if(isArray(data82)){
-if(data82.length > 2500){
+if(isArray(data85)){
+if(data85.length > 2500){
 return refuse(validate20, instancePath+path33, 32);
 }
 else {
-var valid41 = true;
-const len14 = data82.length;
-for(let i14=0; i14<len14; i14++){
-let data83 = data82[i14];
-const _errs211 = errors;
+var valid42 = true;
+const len16 = data85.length;
+for(let i16=0; i16<len16; i16++){
+let data86 = data85[i16];
+const _errs216 = errors;
 if(true){
-if(isString(data83)){
-if(isLonger(data83, 500)){
-return refuse(validate20, instancePath+path34 + i14, 33);
+if(isString(data86)){
+if(isLonger(data86, 500)){
+return refuse(validate20, instancePath+path34 + i16, 33);
 }
 }
 else {
-return refuse(validate20, instancePath+path34 + i14, 1);
+return refuse(validate20, instancePath+path34 + i16, 1);
 }
 }
-var valid41 = _errs211 === errors;
-if(!valid41){
+var valid42 = _errs216 === errors;
+if(!valid42){
 break;
 }
 }
@@ -2096,49 +2155,49 @@ else {
 return refuse(validate20, instancePath+path33, 14);
 }
 }
-var valid38 = _errs209 === errors;
+var valid39 = _errs214 === errors;
 }
 else {
-var valid38 = true;
+var valid39 = true;
 }
-if(valid38){
-if(data76.exact !== undefined){
-let data84 = data76.exact;
-const _errs213 = errors;
-if(typeof data84 !== "boolean"){
+if(valid39){
+if(data79.exact !== undefined){
+let data87 = data79.exact;
+const _errs218 = errors;
+if(typeof data87 !== "boolean"){
 return refuse(validate20, instancePath+path35, 28);
 }
-if(true !== data84){
+if(true !== data87){
 return refuse(validate20, instancePath+path35, 2);
 }
-var valid38 = _errs213 === errors;
+var valid39 = _errs218 === errors;
 }
 else {
-var valid38 = true;
+var valid39 = true;
 }
-if(valid38){
-if(data76.unknownFrom !== undefined){
-let data85 = data76.unknownFrom;
-const _errs215 = errors;
-if(!(isInteger(data85))){
+if(valid39){
+if(data79.unknownFrom !== undefined){
+let data88 = data79.unknownFrom;
+const _errs220 = errors;
+if(!(isInteger(data88))){
 return refuse(validate20, instancePath+path36, 3);
 }
-if(errors === _errs215){
-if(isNumber(data85)){
-if(data85 > 9007199254740991 || isNaN(data85)){
+if(errors === _errs220){
+if(isNumber(data88)){
+if(data88 > 9007199254740991 || isNaN(data88)){
 return refuse(validate20, instancePath+path36, 4);
 }
 else {
-if(data85 < 0 || isNaN(data85)){
+if(data88 < 0 || isNaN(data88)){
 return refuse(validate20, instancePath+path36, 7);
 }
 }
 }
 }
-var valid38 = _errs215 === errors;
+var valid39 = _errs220 === errors;
 }
 else {
-var valid38 = true;
+var valid39 = true;
 }
 }
 }
@@ -2150,56 +2209,56 @@ else {
 return refuse(validate20, instancePath+path29, 18);
 }
 }
-var valid27 = _errs195 === errors;
+var valid27 = _errs200 === errors;
 }
 else {
 var valid27 = true;
 }
 if(valid27){
 if(data.exclusive !== undefined){
-let data86 = data.exclusive;
-const _errs217 = errors;
+let data89 = data.exclusive;
+const _errs222 = errors;
 if(true){
-if(isTable(data86)){
-let missing17;
-if(((data86.catalogs === undefined) && (missing17 = "catalogs")) || ((data86.removable === undefined) && (missing17 = "removable"))){
-return refuse(validate20, instancePath+path37, lacking(missing17));
+if(isTable(data89)){
+let missing16;
+if(((data89.catalogs === undefined) && (missing16 = "catalogs")) || ((data89.removable === undefined) && (missing16 = "removable"))){
+return refuse(validate20, instancePath+path37, lacking(missing16));
 }
 else {
-const _errs219 = errors;
-for(const key17 in data86){
-if(!((key17 === "catalogs") || (key17 === "removable"))){
+const _errs224 = errors;
+for(const key16 in data89){
+if(!((key16 === "catalogs") || (key16 === "removable"))){
 return refuse(validate20, instancePath+path37, 0);
 break;
 }
 }
-if(_errs219 === errors){
-if(data86.catalogs !== undefined){
-let data87 = data86.catalogs;
-const _errs220 = errors;
+if(_errs224 === errors){
+if(data89.catalogs !== undefined){
+let data90 = data89.catalogs;
+const _errs225 = errors;
 if(true){
-if(isArray(data87)){
-if(data87.length > 1000){
+if(isArray(data90)){
+if(data90.length > 1000){
 return refuse(validate20, instancePath+path38, 30);
 }
 else {
-var valid43 = true;
-const len15 = data87.length;
-for(let i15=0; i15<len15; i15++){
-let data88 = data87[i15];
-const _errs222 = errors;
+var valid44 = true;
+const len17 = data90.length;
+for(let i17=0; i17<len17; i17++){
+let data91 = data90[i17];
+const _errs227 = errors;
 if(true){
-if(isString(data88)){
-if(!pattern5.test(data88)){
-return refuse(validate20, instancePath+path39 + i15, 8);
+if(isString(data91)){
+if(!pattern5.test(data91)){
+return refuse(validate20, instancePath+path39 + i17, 8);
 }
 }
 else {
-return refuse(validate20, instancePath+path39 + i15, 1);
+return refuse(validate20, instancePath+path39 + i17, 1);
 }
 }
-var valid43 = _errs222 === errors;
-if(!valid43){
+var valid44 = _errs227 === errors;
+if(!valid44){
 break;
 }
 }
@@ -2209,38 +2268,38 @@ else {
 return refuse(validate20, instancePath+path38, 14);
 }
 }
-var valid42 = _errs220 === errors;
+var valid43 = _errs225 === errors;
 }
 else {
-var valid42 = true;
+var valid43 = true;
 }
-if(valid42){
-if(data86.removable !== undefined){
-let data89 = data86.removable;
-const _errs224 = errors;
+if(valid43){
+if(data89.removable !== undefined){
+let data92 = data89.removable;
+const _errs229 = errors;
 if(true){
-if(isArray(data89)){
-if(data89.length > 1000){
+if(isArray(data92)){
+if(data92.length > 1000){
 return refuse(validate20, instancePath+path40, 30);
 }
 else {
-var valid44 = true;
-const len16 = data89.length;
-for(let i16=0; i16<len16; i16++){
-let data90 = data89[i16];
-const _errs226 = errors;
+var valid45 = true;
+const len18 = data92.length;
+for(let i18=0; i18<len18; i18++){
+let data93 = data92[i18];
+const _errs231 = errors;
 if(true){
-if(isString(data90)){
-if(isLonger(data90, 4096)){
-return refuse(validate20, instancePath+path41 + i16, 34);
+if(isString(data93)){
+if(isLonger(data93, 4096)){
+return refuse(validate20, instancePath+path41 + i18, 34);
 }
 }
 else {
-return refuse(validate20, instancePath+path41 + i16, 1);
+return refuse(validate20, instancePath+path41 + i18, 1);
 }
 }
-var valid44 = _errs226 === errors;
-if(!valid44){
+var valid45 = _errs231 === errors;
+if(!valid45){
 break;
 }
 }
@@ -2250,10 +2309,10 @@ else {
 return refuse(validate20, instancePath+path40, 14);
 }
 }
-var valid42 = _errs224 === errors;
+var valid43 = _errs229 === errors;
 }
 else {
-var valid42 = true;
+var valid43 = true;
 }
 }
 }
@@ -2263,215 +2322,215 @@ else {
 return refuse(validate20, instancePath+path37, 18);
 }
 }
-var valid27 = _errs217 === errors;
+var valid27 = _errs222 === errors;
 }
 else {
 var valid27 = true;
 }
 if(valid27){
 if(data.checks !== undefined){
-let data91 = data.checks;
-const _errs228 = errors;
+let data94 = data.checks;
+const _errs233 = errors;
 if(true){
-if(isTable(data91)){
-let missing18;
-if((data91.mayStop === undefined) && (missing18 = "mayStop")){
-return refuse(validate20, instancePath+path52, lacking(missing18));
+if(isTable(data94)){
+let missing17;
+if((data94.mayStop === undefined) && (missing17 = "mayStop")){
+return refuse(validate20, instancePath+path58, lacking(missing17));
 }
 else {
-const _errs230 = errors;
-for(const key18 in data91){
-if(!((key18 === "mayStop") || (key18 === "noUndo"))){
-return refuse(validate20, instancePath+path52, 0);
+const _errs235 = errors;
+for(const key17 in data94){
+if(!((key17 === "mayStop") || (key17 === "noUndo"))){
+return refuse(validate20, instancePath+path58, 0);
 break;
 }
 }
-if(_errs230 === errors){
-if(data91.mayStop !== undefined){
-let data92 = data91.mayStop;
-const _errs231 = errors;
+if(_errs235 === errors){
+if(data94.mayStop !== undefined){
+let data95 = data94.mayStop;
+const _errs236 = errors;
 if(true){
-if(isArray(data92)){
-if(data92.length > 1024){
-return refuse(validate20, instancePath+path53, 38);
+if(isArray(data95)){
+if(data95.length > 1024){
+return refuse(validate20, instancePath+path59, 39);
+}
+else {
+var valid47 = true;
+const len19 = data95.length;
+for(let i19=0; i19<len19; i19++){
+let data96 = data95[i19];
+const _errs238 = errors;
+if(true){
+if(isString(data96)){
+if(isLonger(data96, 300)){
+return refuse(validate20, instancePath+path60 + i19, 13);
+}
+}
+else {
+return refuse(validate20, instancePath+path60 + i19, 1);
+}
+}
+var valid47 = _errs238 === errors;
+if(!valid47){
+break;
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+path59, 14);
+}
+}
+var valid46 = _errs236 === errors;
 }
 else {
 var valid46 = true;
-const len17 = data92.length;
-for(let i17=0; i17<len17; i17++){
-let data93 = data92[i17];
-const _errs233 = errors;
+}
+if(valid46){
+if(data94.noUndo !== undefined){
+let data97 = data94.noUndo;
+const _errs240 = errors;
 if(true){
-if(isString(data93)){
-if(isLonger(data93, 300)){
-return refuse(validate20, instancePath+path54 + i17, 13);
+if(isString(data97)){
+if(isLonger(data97, 1024)){
+return refuse(validate20, instancePath+path61, 40);
 }
 }
 else {
-return refuse(validate20, instancePath+path54 + i17, 1);
+return refuse(validate20, instancePath+path61, 1);
 }
 }
-var valid46 = _errs233 === errors;
-if(!valid46){
-break;
-}
-}
-}
+var valid46 = _errs240 === errors;
 }
 else {
-return refuse(validate20, instancePath+path53, 14);
-}
-}
-var valid45 = _errs231 === errors;
-}
-else {
-var valid45 = true;
-}
-if(valid45){
-if(data91.noUndo !== undefined){
-let data94 = data91.noUndo;
-const _errs235 = errors;
-if(true){
-if(isString(data94)){
-if(isLonger(data94, 1024)){
-return refuse(validate20, instancePath+path55, 39);
-}
-}
-else {
-return refuse(validate20, instancePath+path55, 1);
-}
-}
-var valid45 = _errs235 === errors;
-}
-else {
-var valid45 = true;
+var valid46 = true;
 }
 }
 }
 }
 }
 else {
-return refuse(validate20, instancePath+path52, 18);
+return refuse(validate20, instancePath+path58, 18);
 }
 }
-var valid27 = _errs228 === errors;
+var valid27 = _errs233 === errors;
 }
 else {
 var valid27 = true;
 }
 if(valid27){
 if(data.siblings !== undefined){
-let data95 = data.siblings;
-const _errs237 = errors;
+let data98 = data.siblings;
+const _errs242 = errors;
 if(true){
-if(isArray(data95)){
-if(data95.length > 500){
+if(isArray(data98)){
+if(data98.length > 500){
 return refuse(validate20, instancePath+path27, 29);
 }
 else {
-var valid47 = true;
-const len18 = data95.length;
-for(let i18=0; i18<len18; i18++){
-let data96 = data95[i18];
-const _errs239 = errors;
+var valid48 = true;
+const len20 = data98.length;
+for(let i20=0; i20<len20; i20++){
+let data99 = data98[i20];
+const _errs244 = errors;
 if(true){
-if(isTable(data96)){
-let missing19;
-if(((data96.instance === undefined) && (missing19 = "instance")) || ((data96.catalog === undefined) && (missing19 = "catalog"))){
-return refuse(validate20, instancePath+path28 + i18, lacking(missing19));
+if(isTable(data99)){
+let missing18;
+if(((data99.instance === undefined) && (missing18 = "instance")) || ((data99.catalog === undefined) && (missing18 = "catalog"))){
+return refuse(validate20, instancePath+path28 + i20, lacking(missing18));
 }
 else {
-const _errs241 = errors;
-for(const key19 in data96){
-if(!((((key19 === "instance") || (key19 === "catalog")) || (key19 === "applied")) || (key19 === "due"))){
-return refuse(validate20, instancePath+path28 + i18, 0);
+const _errs246 = errors;
+for(const key18 in data99){
+if(!((((key18 === "instance") || (key18 === "catalog")) || (key18 === "applied")) || (key18 === "due"))){
+return refuse(validate20, instancePath+path28 + i20, 0);
 break;
 }
 }
-if(_errs241 === errors){
-if(data96.instance !== undefined){
-let data97 = data96.instance;
-const _errs242 = errors;
+if(_errs246 === errors){
+if(data99.instance !== undefined){
+let data100 = data99.instance;
+const _errs247 = errors;
 if(true){
-if(isString(data97)){
-if(!pattern11.test(data97)){
-return refuse(validate20, instancePath+path28 + i18+path18, 22);
+if(isString(data100)){
+if(!pattern11.test(data100)){
+return refuse(validate20, instancePath+path28 + i20+path18, 22);
 }
 }
 else {
-return refuse(validate20, instancePath+path28 + i18+path18, 1);
+return refuse(validate20, instancePath+path28 + i20+path18, 1);
 }
 }
-var valid48 = _errs242 === errors;
+var valid49 = _errs247 === errors;
 }
 else {
-var valid48 = true;
+var valid49 = true;
 }
-if(valid48){
-if(data96.catalog !== undefined){
-let data98 = data96.catalog;
-const _errs244 = errors;
+if(valid49){
+if(data99.catalog !== undefined){
+let data101 = data99.catalog;
+const _errs249 = errors;
 if(true){
-if(isString(data98)){
-if(!pattern5.test(data98)){
-return refuse(validate20, instancePath+path28 + i18+path19, 8);
+if(isString(data101)){
+if(!pattern5.test(data101)){
+return refuse(validate20, instancePath+path28 + i20+path19, 8);
 }
 }
 else {
-return refuse(validate20, instancePath+path28 + i18+path19, 1);
+return refuse(validate20, instancePath+path28 + i20+path19, 1);
+}
+}
+var valid49 = _errs249 === errors;
+}
+else {
+var valid49 = true;
+}
+if(valid49){
+if(data99.applied !== undefined){
+let data102 = data99.applied;
+const _errs251 = errors;
+if(true){
+if(isString(data102)){
+if(!pattern5.test(data102)){
+return refuse(validate20, instancePath+path28 + i20+path26, 8);
+}
+}
+else {
+return refuse(validate20, instancePath+path28 + i20+path26, 1);
+}
+}
+var valid49 = _errs251 === errors;
+}
+else {
+var valid49 = true;
+}
+if(valid49){
+if(data99.due !== undefined){
+let data103 = data99.due;
+const _errs253 = errors;
+if(typeof data103 !== "boolean"){
+return refuse(validate20, instancePath+path28 + i20+path62, 28);
+}
+if(true !== data103){
+return refuse(validate20, instancePath+path28 + i20+path62, 2);
+}
+var valid49 = _errs253 === errors;
+}
+else {
+var valid49 = true;
+}
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+path28 + i20, 18);
 }
 }
 var valid48 = _errs244 === errors;
-}
-else {
-var valid48 = true;
-}
-if(valid48){
-if(data96.applied !== undefined){
-let data99 = data96.applied;
-const _errs246 = errors;
-if(true){
-if(isString(data99)){
-if(!pattern5.test(data99)){
-return refuse(validate20, instancePath+path28 + i18+path26, 8);
-}
-}
-else {
-return refuse(validate20, instancePath+path28 + i18+path26, 1);
-}
-}
-var valid48 = _errs246 === errors;
-}
-else {
-var valid48 = true;
-}
-if(valid48){
-if(data96.due !== undefined){
-let data100 = data96.due;
-const _errs248 = errors;
-if(typeof data100 !== "boolean"){
-return refuse(validate20, instancePath+path28 + i18+path56, 28);
-}
-if(true !== data100){
-return refuse(validate20, instancePath+path28 + i18+path56, 2);
-}
-var valid48 = _errs248 === errors;
-}
-else {
-var valid48 = true;
-}
-}
-}
-}
-}
-}
-}
-else {
-return refuse(validate20, instancePath+path28 + i18, 18);
-}
-}
-var valid47 = _errs239 === errors;
-if(!valid47){
+if(!valid48){
 break;
 }
 }
@@ -2481,7 +2540,7 @@ else {
 return refuse(validate20, instancePath+path27, 14);
 }
 }
-var valid27 = _errs237 === errors;
+var valid27 = _errs242 === errors;
 }
 else {
 var valid27 = true;
@@ -2508,43 +2567,43 @@ props0 = true;
 }
 }
 else if(tag0 === "cancel"){
-const _errs250 = errors;
+const _errs255 = errors;
 if(true){
 if(isTable(data)){
-let missing20;
-if(((data.type === undefined) && (missing20 = "type")) || ((data.assignment === undefined) && (missing20 = "assignment"))){
-return refuse(validate20, instancePath, lacking(missing20));
+let missing19;
+if(((data.type === undefined) && (missing19 = "type")) || ((data.assignment === undefined) && (missing19 = "assignment"))){
+return refuse(validate20, instancePath, lacking(missing19));
 }
 else {
-const _errs252 = errors;
-for(const key20 in data){
-if(!(((key20 === "type") || (key20 === "assignment")) || (key20 === "kill"))){
+const _errs257 = errors;
+for(const key19 in data){
+if(!(((key19 === "type") || (key19 === "assignment")) || (key19 === "kill"))){
 return refuse(validate20, instancePath, 0);
 break;
 }
 }
-if(_errs252 === errors){
+if(_errs257 === errors){
 if(data.type !== undefined){
-let data101 = data.type;
-const _errs253 = errors;
-if(!isString(data101)){
+let data104 = data.type;
+const _errs258 = errors;
+if(!isString(data104)){
 return refuse(validate20, instancePath+path0, 1);
 }
-if("cancel" !== data101){
+if("cancel" !== data104){
 return refuse(validate20, instancePath+path0, 2);
 }
-var valid50 = _errs253 === errors;
+var valid51 = _errs258 === errors;
 }
 else {
-var valid50 = true;
+var valid51 = true;
 }
-if(valid50){
+if(valid51){
 if(data.assignment !== undefined){
-let data102 = data.assignment;
-const _errs255 = errors;
+let data105 = data.assignment;
+const _errs260 = errors;
 if(true){
-if(isString(data102)){
-if(!pattern19.test(data102)){
+if(isString(data105)){
+if(!pattern19.test(data105)){
 return refuse(validate20, instancePath+path42, 35);
 }
 }
@@ -2552,21 +2611,21 @@ else {
 return refuse(validate20, instancePath+path42, 1);
 }
 }
-var valid50 = _errs255 === errors;
+var valid51 = _errs260 === errors;
 }
 else {
-var valid50 = true;
+var valid51 = true;
 }
-if(valid50){
+if(valid51){
 if(data.kill !== undefined){
-const _errs257 = errors;
+const _errs262 = errors;
 if(typeof data.kill !== "boolean"){
 return refuse(validate20, instancePath+"/kill", 28);
 }
-var valid50 = _errs257 === errors;
+var valid51 = _errs262 === errors;
 }
 else {
-var valid50 = true;
+var valid51 = true;
 }
 }
 }
@@ -2582,47 +2641,47 @@ props0 = true;
 }
 }
 else if(tag0 === "question"){
-const _errs259 = errors;
+const _errs264 = errors;
 if(true){
 if(isTable(data)){
-let missing21;
-if(((((data.type === undefined) && (missing21 = "type")) || ((data.id === undefined) && (missing21 = "id"))) || ((data.asks === undefined) && (missing21 = "asks"))) || ((data.sealed === undefined) && (missing21 = "sealed"))){
-return refuse(validate20, instancePath, lacking(missing21));
+let missing20;
+if(((((data.type === undefined) && (missing20 = "type")) || ((data.id === undefined) && (missing20 = "id"))) || ((data.asks === undefined) && (missing20 = "asks"))) || ((data.sealed === undefined) && (missing20 = "sealed"))){
+return refuse(validate20, instancePath, lacking(missing20));
 }
 else {
-const _errs261 = errors;
-for(const key21 in data){
-if(!((((key21 === "type") || (key21 === "id")) || (key21 === "asks")) || (key21 === "sealed"))){
+const _errs266 = errors;
+for(const key20 in data){
+if(!((((key20 === "type") || (key20 === "id")) || (key20 === "asks")) || (key20 === "sealed"))){
 return refuse(validate20, instancePath, 0);
 break;
 }
 }
-if(_errs261 === errors){
+if(_errs266 === errors){
 if(data.type !== undefined){
-let data104 = data.type;
-const _errs262 = errors;
-if(!isString(data104)){
+let data107 = data.type;
+const _errs267 = errors;
+if(!isString(data107)){
 return refuse(validate20, instancePath+path0, 1);
 }
-if("question" !== data104){
+if("question" !== data107){
 return refuse(validate20, instancePath+path0, 2);
 }
-var valid52 = _errs262 === errors;
+var valid53 = _errs267 === errors;
 }
 else {
-var valid52 = true;
+var valid53 = true;
 }
-if(valid52){
+if(valid53){
 if(data.id !== undefined){
-let data105 = data.id;
-const _errs264 = errors;
+let data108 = data.id;
+const _errs269 = errors;
 if(true){
-if(isString(data105)){
-if(isLonger(data105, 64)){
+if(isString(data108)){
+if(isLonger(data108, 64)){
 return refuse(validate20, instancePath+path17, 20);
 }
 else {
-if(data105.length < 1){
+if(data108.length < 1){
 return refuse(validate20, instancePath+path17, 21);
 }
 }
@@ -2631,130 +2690,130 @@ else {
 return refuse(validate20, instancePath+path17, 1);
 }
 }
-var valid52 = _errs264 === errors;
-}
-else {
-var valid52 = true;
-}
-if(valid52){
-if(data.asks !== undefined){
-let data106 = data.asks;
-const _errs266 = errors;
-if(true){
-if(isArray(data106)){
-if(data106.length > 64){
-return refuse(validate20, instancePath+path57, 40);
-}
-else {
-if(data106.length < 1){
-return refuse(validate20, instancePath+path57, 41);
+var valid53 = _errs269 === errors;
 }
 else {
 var valid53 = true;
-const len19 = data106.length;
-for(let i19=0; i19<len19; i19++){
-let data107 = data106[i19];
-const _errs268 = errors;
-if(true){
-if(isTable(data107)){
-const tag1 = data107.ask;
-if(typeof tag1 == "string"){
-if(tag1 === "tcp"){
+}
+if(valid53){
+if(data.asks !== undefined){
+let data109 = data.asks;
 const _errs271 = errors;
 if(true){
-if(isTable(data107)){
-if(data107.timeoutMs === undefined){
-data107.timeoutMs = 5000;
-}
-let missing22;
-if(((data107.ask === undefined) && (missing22 = "ask")) || ((data107.port === undefined) && (missing22 = "port"))){
-return refuse(validate20, instancePath+path58 + i19, lacking(missing22));
+if(isArray(data109)){
+if(data109.length > 64){
+return refuse(validate20, instancePath+path63, 41);
 }
 else {
+if(data109.length < 1){
+return refuse(validate20, instancePath+path63, 42);
+}
+else {
+var valid54 = true;
+const len21 = data109.length;
+for(let i21=0; i21<len21; i21++){
+let data110 = data109[i21];
 const _errs273 = errors;
-for(const key22 in data107){
-if(!((((key22 === "ask") || (key22 === "host")) || (key22 === "port")) || (key22 === "timeoutMs"))){
-return refuse(validate20, instancePath+path58 + i19, 0);
+if(true){
+if(isTable(data110)){
+const tag1 = data110.ask;
+if(typeof tag1 == "string"){
+if(tag1 === "tcp"){
+const _errs276 = errors;
+if(true){
+if(isTable(data110)){
+if(data110.timeoutMs === undefined){
+data110.timeoutMs = 5000;
+}
+let missing21;
+if(((data110.ask === undefined) && (missing21 = "ask")) || ((data110.port === undefined) && (missing21 = "port"))){
+return refuse(validate20, instancePath+path64 + i21, lacking(missing21));
+}
+else {
+const _errs278 = errors;
+for(const key21 in data110){
+if(!((((key21 === "ask") || (key21 === "host")) || (key21 === "port")) || (key21 === "timeoutMs"))){
+return refuse(validate20, instancePath+path64 + i21, 0);
 break;
 }
 }
-if(_errs273 === errors){
-if(data107.ask !== undefined){
-let data108 = data107.ask;
-const _errs274 = errors;
-if(!isString(data108)){
-return refuse(validate20, instancePath+path58 + i19+path59, 1);
+if(_errs278 === errors){
+if(data110.ask !== undefined){
+let data111 = data110.ask;
+const _errs279 = errors;
+if(!isString(data111)){
+return refuse(validate20, instancePath+path64 + i21+path65, 1);
 }
-if("tcp" !== data108){
-return refuse(validate20, instancePath+path58 + i19+path59, 2);
+if("tcp" !== data111){
+return refuse(validate20, instancePath+path64 + i21+path65, 2);
 }
-var valid56 = _errs274 === errors;
+var valid57 = _errs279 === errors;
 }
 else {
-var valid56 = true;
+var valid57 = true;
 }
-if(valid56){
-if(data107.host !== undefined){
-let data109 = data107.host;
-const _errs276 = errors;
+if(valid57){
+if(data110.host !== undefined){
+let data112 = data110.host;
+const _errs281 = errors;
 if(true){
-if(isString(data109)){
-if(isLonger(data109, 255)){
-return refuse(validate20, instancePath+path58 + i19+path2, 42);
+if(isString(data112)){
+if(isLonger(data112, 255)){
+return refuse(validate20, instancePath+path64 + i21+path2, 43);
 }
 }
 else {
-return refuse(validate20, instancePath+path58 + i19+path2, 1);
+return refuse(validate20, instancePath+path64 + i21+path2, 1);
 }
 }
-var valid56 = _errs276 === errors;
-}
-else {
-var valid56 = true;
-}
-if(valid56){
-if(data107.port !== undefined){
-let data110 = data107.port;
-const _errs278 = errors;
-if(!(isInteger(data110))){
-return refuse(validate20, instancePath+path58 + i19+path60, 3);
-}
-if(errors === _errs278){
-if(isNumber(data110)){
-if(data110 > 65535 || isNaN(data110)){
-return refuse(validate20, instancePath+path58 + i19+path60, 43);
+var valid57 = _errs281 === errors;
 }
 else {
-if(data110 < 1 || isNaN(data110)){
-return refuse(validate20, instancePath+path58 + i19+path60, 5);
+var valid57 = true;
 }
+if(valid57){
+if(data110.port !== undefined){
+let data113 = data110.port;
+const _errs283 = errors;
+if(!(isInteger(data113))){
+return refuse(validate20, instancePath+path64 + i21+path66, 3);
 }
-}
-}
-var valid56 = _errs278 === errors;
-}
-else {
-var valid56 = true;
-}
-if(valid56){
-let data111 = data107.timeoutMs;
-const _errs280 = errors;
-if(!(isInteger(data111))){
-return refuse(validate20, instancePath+path58 + i19+path61, 3);
-}
-if(errors === _errs280){
-if(isNumber(data111)){
-if(data111 > 60000 || isNaN(data111)){
-return refuse(validate20, instancePath+path58 + i19+path61, 44);
+if(errors === _errs283){
+if(isNumber(data113)){
+if(data113 > 65535 || isNaN(data113)){
+return refuse(validate20, instancePath+path64 + i21+path66, 44);
 }
 else {
-if(data111 < 100 || isNaN(data111)){
-return refuse(validate20, instancePath+path58 + i19+path61, 45);
+if(data113 < 1 || isNaN(data113)){
+return refuse(validate20, instancePath+path64 + i21+path66, 5);
 }
 }
 }
 }
-var valid56 = _errs280 === errors;
+var valid57 = _errs283 === errors;
+}
+else {
+var valid57 = true;
+}
+if(valid57){
+let data114 = data110.timeoutMs;
+const _errs285 = errors;
+if(!(isInteger(data114))){
+return refuse(validate20, instancePath+path64 + i21+path67, 3);
+}
+if(errors === _errs285){
+if(isNumber(data114)){
+if(data114 > 60000 || isNaN(data114)){
+return refuse(validate20, instancePath+path64 + i21+path67, 45);
+}
+else {
+if(data114 < 100 || isNaN(data114)){
+return refuse(validate20, instancePath+path64 + i21+path67, 46);
+}
+}
+}
+}
+var valid57 = _errs285 === errors;
 }
 }
 }
@@ -2762,94 +2821,62 @@ var valid56 = _errs280 === errors;
 }
 }
 else {
-return refuse(validate20, instancePath+path58 + i19, 18);
+return refuse(validate20, instancePath+path64 + i21, 18);
 }
 }
 var props1 = true;
 }
 else if(tag1 === "http"){
-const _errs282 = errors;
-if(true){
-if(isTable(data107)){
-if(data107.timeoutMs === undefined){
-data107.timeoutMs = 5000;
-}
-let missing23;
-if(((data107.ask === undefined) && (missing23 = "ask")) || ((data107.url === undefined) && (missing23 = "url"))){
-return refuse(validate20, instancePath+path58 + i19, lacking(missing23));
-}
-else {
-const _errs284 = errors;
-for(const key23 in data107){
-if(!((((key23 === "ask") || (key23 === "url")) || (key23 === "headers")) || (key23 === "timeoutMs"))){
-return refuse(validate20, instancePath+path58 + i19, 0);
-break;
-}
-}
-if(_errs284 === errors){
-if(data107.ask !== undefined){
-let data112 = data107.ask;
-const _errs285 = errors;
-if(!isString(data112)){
-return refuse(validate20, instancePath+path58 + i19+path59, 1);
-}
-if("http" !== data112){
-return refuse(validate20, instancePath+path58 + i19+path59, 2);
-}
-var valid58 = _errs285 === errors;
-}
-else {
-var valid58 = true;
-}
-if(valid58){
-if(data107.url !== undefined){
-let data113 = data107.url;
 const _errs287 = errors;
 if(true){
-if(isString(data113)){
-if(!pattern29.test(data113)){
-return refuse(validate20, instancePath+path58 + i19+path62, 46);
+if(isTable(data110)){
+if(data110.timeoutMs === undefined){
+data110.timeoutMs = 5000;
+}
+let missing22;
+if(((data110.ask === undefined) && (missing22 = "ask")) || ((data110.url === undefined) && (missing22 = "url"))){
+return refuse(validate20, instancePath+path64 + i21, lacking(missing22));
 }
 else {
-if(isLonger(data113, 2048)){
-return refuse(validate20, instancePath+path58 + i19+path62, 47);
-}
-}
-}
-else {
-return refuse(validate20, instancePath+path58 + i19+path62, 1);
-}
-}
-var valid58 = _errs287 === errors;
-}
-else {
-var valid58 = true;
-}
-if(valid58){
-if(data107.headers !== undefined){
-let data114 = data107.headers;
 const _errs289 = errors;
-if(true){
-if(isTable(data114)){
-const _errs291 = errors;
-for(const key24 in data114){
-if(!((key24 === "Host") || (key24 === "X-Forwarded-Proto"))){
-return refuse(validate20, instancePath+path58 + i19+path63, 0);
+for(const key22 in data110){
+if(!((((key22 === "ask") || (key22 === "url")) || (key22 === "headers")) || (key22 === "timeoutMs"))){
+return refuse(validate20, instancePath+path64 + i21, 0);
 break;
 }
 }
-if(_errs291 === errors){
-if(data114.Host !== undefined){
-let data115 = data114.Host;
+if(_errs289 === errors){
+if(data110.ask !== undefined){
+let data115 = data110.ask;
+const _errs290 = errors;
+if(!isString(data115)){
+return refuse(validate20, instancePath+path64 + i21+path65, 1);
+}
+if("http" !== data115){
+return refuse(validate20, instancePath+path64 + i21+path65, 2);
+}
+var valid59 = _errs290 === errors;
+}
+else {
+var valid59 = true;
+}
+if(valid59){
+if(data110.url !== undefined){
+let data116 = data110.url;
 const _errs292 = errors;
 if(true){
-if(isString(data115)){
-if(!pattern30.test(data115)){
-return refuse(validate20, instancePath+path58 + i19+path64, 48);
+if(isString(data116)){
+if(!pattern28.test(data116)){
+return refuse(validate20, instancePath+path64 + i21+path68, 47);
+}
+else {
+if(isLonger(data116, 2048)){
+return refuse(validate20, instancePath+path64 + i21+path68, 48);
+}
 }
 }
 else {
-return refuse(validate20, instancePath+path58 + i19+path64, 1);
+return refuse(validate20, instancePath+path64 + i21+path68, 1);
 }
 }
 var valid59 = _errs292 === errors;
@@ -2858,51 +2885,83 @@ else {
 var valid59 = true;
 }
 if(valid59){
-if(data114["X-Forwarded-Proto"] !== undefined){
-let data116 = data114["X-Forwarded-Proto"];
+if(data110.headers !== undefined){
+let data117 = data110.headers;
 const _errs294 = errors;
-if(!isString(data116)){
-return refuse(validate20, instancePath+path58 + i19+"/headers/X-Forwarded-Proto", 1);
+if(true){
+if(isTable(data117)){
+const _errs296 = errors;
+for(const key23 in data117){
+if(!((key23 === "Host") || (key23 === "X-Forwarded-Proto"))){
+return refuse(validate20, instancePath+path64 + i21+path69, 0);
+break;
 }
-if(!((data116 === "http") || (data116 === "https"))){
-return refuse(validate20, instancePath+path58 + i19+"/headers/X-Forwarded-Proto", 49);
+}
+if(_errs296 === errors){
+if(data117.Host !== undefined){
+let data118 = data117.Host;
+const _errs297 = errors;
+if(true){
+if(isString(data118)){
+if(!pattern29.test(data118)){
+return refuse(validate20, instancePath+path64 + i21+path70, 49);
+}
+}
+else {
+return refuse(validate20, instancePath+path64 + i21+path70, 1);
+}
+}
+var valid60 = _errs297 === errors;
+}
+else {
+var valid60 = true;
+}
+if(valid60){
+if(data117["X-Forwarded-Proto"] !== undefined){
+let data119 = data117["X-Forwarded-Proto"];
+const _errs299 = errors;
+if(!isString(data119)){
+return refuse(validate20, instancePath+path64 + i21+"/headers/X-Forwarded-Proto", 1);
+}
+if(!((data119 === "http") || (data119 === "https"))){
+return refuse(validate20, instancePath+path64 + i21+"/headers/X-Forwarded-Proto", 50);
+}
+var valid60 = _errs299 === errors;
+}
+else {
+var valid60 = true;
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+path64 + i21+path69, 18);
+}
 }
 var valid59 = _errs294 === errors;
 }
 else {
 var valid59 = true;
 }
+if(valid59){
+let data120 = data110.timeoutMs;
+const _errs301 = errors;
+if(!(isInteger(data120))){
+return refuse(validate20, instancePath+path64 + i21+path67, 3);
 }
-}
-}
-else {
-return refuse(validate20, instancePath+path58 + i19+path63, 18);
-}
-}
-var valid58 = _errs289 === errors;
-}
-else {
-var valid58 = true;
-}
-if(valid58){
-let data117 = data107.timeoutMs;
-const _errs296 = errors;
-if(!(isInteger(data117))){
-return refuse(validate20, instancePath+path58 + i19+path61, 3);
-}
-if(errors === _errs296){
-if(isNumber(data117)){
-if(data117 > 60000 || isNaN(data117)){
-return refuse(validate20, instancePath+path58 + i19+path61, 44);
+if(errors === _errs301){
+if(isNumber(data120)){
+if(data120 > 60000 || isNaN(data120)){
+return refuse(validate20, instancePath+path64 + i21+path67, 45);
 }
 else {
-if(data117 < 100 || isNaN(data117)){
-return refuse(validate20, instancePath+path58 + i19+path61, 45);
+if(data120 < 100 || isNaN(data120)){
+return refuse(validate20, instancePath+path64 + i21+path67, 46);
 }
 }
 }
 }
-var valid58 = _errs296 === errors;
+var valid59 = _errs301 === errors;
 }
 }
 }
@@ -2910,7 +2969,7 @@ var valid58 = _errs296 === errors;
 }
 }
 else {
-return refuse(validate20, instancePath+path58 + i19, 18);
+return refuse(validate20, instancePath+path64 + i21, 18);
 }
 }
 if(props1 !== true){
@@ -2918,69 +2977,69 @@ props1 = true;
 }
 }
 else if(tag1 === "file"){
-const _errs298 = errors;
+const _errs303 = errors;
 if(true){
-if(isTable(data107)){
-let missing24;
-if(((data107.ask === undefined) && (missing24 = "ask")) || ((data107.path === undefined) && (missing24 = "path"))){
-return refuse(validate20, instancePath+path58 + i19, lacking(missing24));
+if(isTable(data110)){
+let missing23;
+if(((data110.ask === undefined) && (missing23 = "ask")) || ((data110.path === undefined) && (missing23 = "path"))){
+return refuse(validate20, instancePath+path64 + i21, lacking(missing23));
 }
 else {
-const _errs300 = errors;
-for(const key25 in data107){
-if(!(((key25 === "ask") || (key25 === "path")) || (key25 === "as"))){
-return refuse(validate20, instancePath+path58 + i19, 0);
+const _errs305 = errors;
+for(const key24 in data110){
+if(!(((key24 === "ask") || (key24 === "path")) || (key24 === "as"))){
+return refuse(validate20, instancePath+path64 + i21, 0);
 break;
 }
 }
-if(_errs300 === errors){
-if(data107.ask !== undefined){
-let data118 = data107.ask;
-const _errs301 = errors;
-if(!isString(data118)){
-return refuse(validate20, instancePath+path58 + i19+path59, 1);
+if(_errs305 === errors){
+if(data110.ask !== undefined){
+let data121 = data110.ask;
+const _errs306 = errors;
+if(!isString(data121)){
+return refuse(validate20, instancePath+path64 + i21+path65, 1);
 }
-if("file" !== data118){
-return refuse(validate20, instancePath+path58 + i19+path59, 2);
+if("file" !== data121){
+return refuse(validate20, instancePath+path64 + i21+path65, 2);
 }
-var valid61 = _errs301 === errors;
+var valid62 = _errs306 === errors;
 }
 else {
-var valid61 = true;
+var valid62 = true;
 }
-if(valid61){
-if(data107.path !== undefined){
-let data119 = data107.path;
-const _errs303 = errors;
+if(valid62){
+if(data110.path !== undefined){
+let data122 = data110.path;
+const _errs308 = errors;
 if(true){
-if(isString(data119)){
-if(isLonger(data119, 4096)){
-return refuse(validate20, instancePath+path58 + i19+path65, 34);
+if(isString(data122)){
+if(isLonger(data122, 4096)){
+return refuse(validate20, instancePath+path64 + i21+path71, 34);
 }
 }
 else {
-return refuse(validate20, instancePath+path58 + i19+path65, 1);
+return refuse(validate20, instancePath+path64 + i21+path71, 1);
 }
 }
-var valid61 = _errs303 === errors;
-}
-else {
-var valid61 = true;
-}
-if(valid61){
-if(data107.as !== undefined){
-let data120 = data107.as;
-const _errs305 = errors;
-if(!isString(data120)){
-return refuse(validate20, instancePath+path58 + i19+path66, 1);
-}
-if(!((data120 === "digest") || (data120 === "bytes"))){
-return refuse(validate20, instancePath+path58 + i19+path66, 49);
-}
-var valid61 = _errs305 === errors;
+var valid62 = _errs308 === errors;
 }
 else {
-var valid61 = true;
+var valid62 = true;
+}
+if(valid62){
+if(data110.as !== undefined){
+let data123 = data110.as;
+const _errs310 = errors;
+if(!isString(data123)){
+return refuse(validate20, instancePath+path64 + i21+path72, 1);
+}
+if(!((data123 === "digest") || (data123 === "bytes"))){
+return refuse(validate20, instancePath+path64 + i21+path72, 50);
+}
+var valid62 = _errs310 === errors;
+}
+else {
+var valid62 = true;
 }
 }
 }
@@ -2988,7 +3047,7 @@ var valid61 = true;
 }
 }
 else {
-return refuse(validate20, instancePath+path58 + i19, 18);
+return refuse(validate20, instancePath+path64 + i21, 18);
 }
 }
 if(props1 !== true){
@@ -2996,61 +3055,61 @@ props1 = true;
 }
 }
 else if(tag1 === "unit"){
-const _errs307 = errors;
+const _errs312 = errors;
 if(true){
-if(isTable(data107)){
-let missing25;
-if(((data107.ask === undefined) && (missing25 = "ask")) || ((data107.name === undefined) && (missing25 = "name"))){
-return refuse(validate20, instancePath+path58 + i19, lacking(missing25));
+if(isTable(data110)){
+let missing24;
+if(((data110.ask === undefined) && (missing24 = "ask")) || ((data110.name === undefined) && (missing24 = "name"))){
+return refuse(validate20, instancePath+path64 + i21, lacking(missing24));
 }
 else {
-const _errs309 = errors;
-for(const key26 in data107){
-if(!((key26 === "ask") || (key26 === "name"))){
-return refuse(validate20, instancePath+path58 + i19, 0);
+const _errs314 = errors;
+for(const key25 in data110){
+if(!((key25 === "ask") || (key25 === "name"))){
+return refuse(validate20, instancePath+path64 + i21, 0);
 break;
 }
 }
-if(_errs309 === errors){
-if(data107.ask !== undefined){
-let data121 = data107.ask;
-const _errs310 = errors;
-if(!isString(data121)){
-return refuse(validate20, instancePath+path58 + i19+path59, 1);
+if(_errs314 === errors){
+if(data110.ask !== undefined){
+let data124 = data110.ask;
+const _errs315 = errors;
+if(!isString(data124)){
+return refuse(validate20, instancePath+path64 + i21+path65, 1);
 }
-if("unit" !== data121){
-return refuse(validate20, instancePath+path58 + i19+path59, 2);
+if("unit" !== data124){
+return refuse(validate20, instancePath+path64 + i21+path65, 2);
 }
-var valid63 = _errs310 === errors;
+var valid64 = _errs315 === errors;
 }
 else {
-var valid63 = true;
+var valid64 = true;
 }
-if(valid63){
-if(data107.name !== undefined){
-let data122 = data107.name;
-const _errs312 = errors;
+if(valid64){
+if(data110.name !== undefined){
+let data125 = data110.name;
+const _errs317 = errors;
 if(true){
-if(isString(data122)){
-if(isLonger(data122, 256)){
-return refuse(validate20, instancePath+path58 + i19+path22, 50);
+if(isString(data125)){
+if(isLonger(data125, 256)){
+return refuse(validate20, instancePath+path64 + i21+path22, 51);
 }
 }
 else {
-return refuse(validate20, instancePath+path58 + i19+path22, 1);
+return refuse(validate20, instancePath+path64 + i21+path22, 1);
 }
 }
-var valid63 = _errs312 === errors;
-}
-else {
-var valid63 = true;
-}
-}
-}
-}
+var valid64 = _errs317 === errors;
 }
 else {
-return refuse(validate20, instancePath+path58 + i19, 18);
+var valid64 = true;
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+path64 + i21, 18);
 }
 }
 if(props1 !== true){
@@ -3058,113 +3117,113 @@ props1 = true;
 }
 }
 else if(tag1 === "redis"){
-const _errs314 = errors;
+const _errs319 = errors;
 if(true){
-if(isTable(data107)){
-if(data107.timeoutMs === undefined){
-data107.timeoutMs = 5000;
+if(isTable(data110)){
+if(data110.timeoutMs === undefined){
+data110.timeoutMs = 5000;
 }
-let missing26;
-if((((data107.ask === undefined) && (missing26 = "ask")) || ((data107.port === undefined) && (missing26 = "port"))) || ((data107.words === undefined) && (missing26 = "words"))){
-return refuse(validate20, instancePath+path58 + i19, lacking(missing26));
+let missing25;
+if((((data110.ask === undefined) && (missing25 = "ask")) || ((data110.port === undefined) && (missing25 = "port"))) || ((data110.words === undefined) && (missing25 = "words"))){
+return refuse(validate20, instancePath+path64 + i21, lacking(missing25));
 }
 else {
-const _errs316 = errors;
-for(const key27 in data107){
-if(!((((((key27 === "ask") || (key27 === "host")) || (key27 === "port")) || (key27 === "words")) || (key27 === "password")) || (key27 === "timeoutMs"))){
-return refuse(validate20, instancePath+path58 + i19, 0);
+const _errs321 = errors;
+for(const key26 in data110){
+if(!((((((key26 === "ask") || (key26 === "host")) || (key26 === "port")) || (key26 === "words")) || (key26 === "password")) || (key26 === "timeoutMs"))){
+return refuse(validate20, instancePath+path64 + i21, 0);
 break;
 }
 }
-if(_errs316 === errors){
-if(data107.ask !== undefined){
-let data123 = data107.ask;
-const _errs317 = errors;
-if(!isString(data123)){
-return refuse(validate20, instancePath+path58 + i19+path59, 1);
+if(_errs321 === errors){
+if(data110.ask !== undefined){
+let data126 = data110.ask;
+const _errs322 = errors;
+if(!isString(data126)){
+return refuse(validate20, instancePath+path64 + i21+path65, 1);
 }
-if("redis" !== data123){
-return refuse(validate20, instancePath+path58 + i19+path59, 2);
+if("redis" !== data126){
+return refuse(validate20, instancePath+path64 + i21+path65, 2);
 }
-var valid65 = _errs317 === errors;
-}
-else {
-var valid65 = true;
-}
-if(valid65){
-if(data107.host !== undefined){
-let data124 = data107.host;
-const _errs319 = errors;
-if(true){
-if(isString(data124)){
-if(isLonger(data124, 255)){
-return refuse(validate20, instancePath+path58 + i19+path2, 42);
-}
-}
-else {
-return refuse(validate20, instancePath+path58 + i19+path2, 1);
-}
-}
-var valid65 = _errs319 === errors;
-}
-else {
-var valid65 = true;
-}
-if(valid65){
-if(data107.port !== undefined){
-let data125 = data107.port;
-const _errs321 = errors;
-if(!(isInteger(data125))){
-return refuse(validate20, instancePath+path58 + i19+path60, 3);
-}
-if(errors === _errs321){
-if(isNumber(data125)){
-if(data125 > 65535 || isNaN(data125)){
-return refuse(validate20, instancePath+path58 + i19+path60, 43);
-}
-else {
-if(data125 < 1 || isNaN(data125)){
-return refuse(validate20, instancePath+path58 + i19+path60, 5);
-}
-}
-}
-}
-var valid65 = _errs321 === errors;
-}
-else {
-var valid65 = true;
-}
-if(valid65){
-if(data107.words !== undefined){
-let data126 = data107.words;
-const _errs323 = errors;
-if(true){
-if(isArray(data126)){
-if(data126.length > 16){
-return refuse(validate20, instancePath+path58 + i19+path67, 37);
-}
-else {
-if(data126.length < 1){
-return refuse(validate20, instancePath+path58 + i19+path67, 41);
+var valid66 = _errs322 === errors;
 }
 else {
 var valid66 = true;
-const len20 = data126.length;
-for(let i20=0; i20<len20; i20++){
-let data127 = data126[i20];
-const _errs325 = errors;
+}
+if(valid66){
+if(data110.host !== undefined){
+let data127 = data110.host;
+const _errs324 = errors;
 if(true){
 if(isString(data127)){
-if(isLonger(data127, 1024)){
-return refuse(validate20, instancePath+path58 + i19+path68 + i20, 39);
+if(isLonger(data127, 255)){
+return refuse(validate20, instancePath+path64 + i21+path2, 43);
 }
 }
 else {
-return refuse(validate20, instancePath+path58 + i19+path68 + i20, 1);
+return refuse(validate20, instancePath+path64 + i21+path2, 1);
 }
 }
-var valid66 = _errs325 === errors;
-if(!valid66){
+var valid66 = _errs324 === errors;
+}
+else {
+var valid66 = true;
+}
+if(valid66){
+if(data110.port !== undefined){
+let data128 = data110.port;
+const _errs326 = errors;
+if(!(isInteger(data128))){
+return refuse(validate20, instancePath+path64 + i21+path66, 3);
+}
+if(errors === _errs326){
+if(isNumber(data128)){
+if(data128 > 65535 || isNaN(data128)){
+return refuse(validate20, instancePath+path64 + i21+path66, 44);
+}
+else {
+if(data128 < 1 || isNaN(data128)){
+return refuse(validate20, instancePath+path64 + i21+path66, 5);
+}
+}
+}
+}
+var valid66 = _errs326 === errors;
+}
+else {
+var valid66 = true;
+}
+if(valid66){
+if(data110.words !== undefined){
+let data129 = data110.words;
+const _errs328 = errors;
+if(true){
+if(isArray(data129)){
+if(data129.length > 16){
+return refuse(validate20, instancePath+path64 + i21+path73, 38);
+}
+else {
+if(data129.length < 1){
+return refuse(validate20, instancePath+path64 + i21+path73, 42);
+}
+else {
+var valid67 = true;
+const len22 = data129.length;
+for(let i22=0; i22<len22; i22++){
+let data130 = data129[i22];
+const _errs330 = errors;
+if(true){
+if(isString(data130)){
+if(isLonger(data130, 1024)){
+return refuse(validate20, instancePath+path64 + i21+path74 + i22, 40);
+}
+}
+else {
+return refuse(validate20, instancePath+path64 + i21+path74 + i22, 1);
+}
+}
+var valid67 = _errs330 === errors;
+if(!valid67){
 break;
 }
 }
@@ -3172,52 +3231,52 @@ break;
 }
 }
 else {
-return refuse(validate20, instancePath+path58 + i19+path67, 14);
+return refuse(validate20, instancePath+path64 + i21+path73, 14);
 }
 }
-var valid65 = _errs323 === errors;
+var valid66 = _errs328 === errors;
 }
 else {
-var valid65 = true;
+var valid66 = true;
 }
-if(valid65){
-if(data107.password !== undefined){
-let data128 = data107.password;
-const _errs327 = errors;
+if(valid66){
+if(data110.password !== undefined){
+let data131 = data110.password;
+const _errs332 = errors;
 if(true){
-if(isString(data128)){
-if(isLonger(data128, 1024)){
-return refuse(validate20, instancePath+path58 + i19+path69, 39);
+if(isString(data131)){
+if(isLonger(data131, 1024)){
+return refuse(validate20, instancePath+path64 + i21+path75, 40);
 }
 }
 else {
-return refuse(validate20, instancePath+path58 + i19+path69, 1);
+return refuse(validate20, instancePath+path64 + i21+path75, 1);
 }
 }
-var valid65 = _errs327 === errors;
-}
-else {
-var valid65 = true;
-}
-if(valid65){
-let data129 = data107.timeoutMs;
-const _errs329 = errors;
-if(!(isInteger(data129))){
-return refuse(validate20, instancePath+path58 + i19+path61, 3);
-}
-if(errors === _errs329){
-if(isNumber(data129)){
-if(data129 > 60000 || isNaN(data129)){
-return refuse(validate20, instancePath+path58 + i19+path61, 44);
+var valid66 = _errs332 === errors;
 }
 else {
-if(data129 < 100 || isNaN(data129)){
-return refuse(validate20, instancePath+path58 + i19+path61, 45);
+var valid66 = true;
+}
+if(valid66){
+let data132 = data110.timeoutMs;
+const _errs334 = errors;
+if(!(isInteger(data132))){
+return refuse(validate20, instancePath+path64 + i21+path67, 3);
+}
+if(errors === _errs334){
+if(isNumber(data132)){
+if(data132 > 60000 || isNaN(data132)){
+return refuse(validate20, instancePath+path64 + i21+path67, 45);
+}
+else {
+if(data132 < 100 || isNaN(data132)){
+return refuse(validate20, instancePath+path64 + i21+path67, 46);
 }
 }
 }
 }
-var valid65 = _errs329 === errors;
+var valid66 = _errs334 === errors;
 }
 }
 }
@@ -3227,7 +3286,7 @@ var valid65 = _errs329 === errors;
 }
 }
 else {
-return refuse(validate20, instancePath+path58 + i19, 18);
+return refuse(validate20, instancePath+path64 + i21, 18);
 }
 }
 if(props1 !== true){
@@ -3235,70 +3294,70 @@ props1 = true;
 }
 }
 else if(tag1 === "command"){
-const _errs331 = errors;
+const _errs336 = errors;
 if(true){
-if(isTable(data107)){
-if(data107.timeoutMs === undefined){
-data107.timeoutMs = 5000;
+if(isTable(data110)){
+if(data110.timeoutMs === undefined){
+data110.timeoutMs = 5000;
 }
-let missing27;
-if(((data107.ask === undefined) && (missing27 = "ask")) || ((data107.argv === undefined) && (missing27 = "argv"))){
-return refuse(validate20, instancePath+path58 + i19, lacking(missing27));
+let missing26;
+if(((data110.ask === undefined) && (missing26 = "ask")) || ((data110.argv === undefined) && (missing26 = "argv"))){
+return refuse(validate20, instancePath+path64 + i21, lacking(missing26));
 }
 else {
-const _errs333 = errors;
-for(const key28 in data107){
-if(!(((((key28 === "ask") || (key28 === "argv")) || (key28 === "group")) || (key28 === "reads")) || (key28 === "timeoutMs"))){
-return refuse(validate20, instancePath+path58 + i19, 0);
+const _errs338 = errors;
+for(const key27 in data110){
+if(!(((((key27 === "ask") || (key27 === "argv")) || (key27 === "group")) || (key27 === "reads")) || (key27 === "timeoutMs"))){
+return refuse(validate20, instancePath+path64 + i21, 0);
 break;
 }
 }
-if(_errs333 === errors){
-if(data107.ask !== undefined){
-let data130 = data107.ask;
-const _errs334 = errors;
-if(!isString(data130)){
-return refuse(validate20, instancePath+path58 + i19+path59, 1);
+if(_errs338 === errors){
+if(data110.ask !== undefined){
+let data133 = data110.ask;
+const _errs339 = errors;
+if(!isString(data133)){
+return refuse(validate20, instancePath+path64 + i21+path65, 1);
 }
-if("command" !== data130){
-return refuse(validate20, instancePath+path58 + i19+path59, 2);
+if("command" !== data133){
+return refuse(validate20, instancePath+path64 + i21+path65, 2);
 }
-var valid68 = _errs334 === errors;
-}
-else {
-var valid68 = true;
-}
-if(valid68){
-if(data107.argv !== undefined){
-let data131 = data107.argv;
-const _errs336 = errors;
-if(true){
-if(isArray(data131)){
-if(data131.length > 256){
-return refuse(validate20, instancePath+path58 + i19+path70, 51);
-}
-else {
-if(data131.length < 1){
-return refuse(validate20, instancePath+path58 + i19+path70, 41);
+var valid69 = _errs339 === errors;
 }
 else {
 var valid69 = true;
-const len21 = data131.length;
-for(let i21=0; i21<len21; i21++){
-let data132 = data131[i21];
-const _errs338 = errors;
+}
+if(valid69){
+if(data110.argv !== undefined){
+let data134 = data110.argv;
+const _errs341 = errors;
 if(true){
-if(isString(data132)){
-if(isLonger(data132, 4096)){
-return refuse(validate20, instancePath+path58 + i19+path71 + i21, 34);
+if(isArray(data134)){
+if(data134.length > 256){
+return refuse(validate20, instancePath+path64 + i21+path76, 52);
+}
+else {
+if(data134.length < 1){
+return refuse(validate20, instancePath+path64 + i21+path76, 42);
+}
+else {
+var valid70 = true;
+const len23 = data134.length;
+for(let i23=0; i23<len23; i23++){
+let data135 = data134[i23];
+const _errs343 = errors;
+if(true){
+if(isString(data135)){
+if(isLonger(data135, 4096)){
+return refuse(validate20, instancePath+path64 + i21+path77 + i23, 34);
 }
 }
 else {
-return refuse(validate20, instancePath+path58 + i19+path71 + i21, 1);
+return refuse(validate20, instancePath+path64 + i21+path77 + i23, 1);
 }
 }
-var valid69 = _errs338 === errors;
-if(!valid69){
+var valid70 = _errs343 === errors;
+if(!valid70){
 break;
 }
 }
@@ -3306,76 +3365,76 @@ break;
 }
 }
 else {
-return refuse(validate20, instancePath+path58 + i19+path70, 14);
+return refuse(validate20, instancePath+path64 + i21+path76, 14);
 }
 }
-var valid68 = _errs336 === errors;
+var valid69 = _errs341 === errors;
 }
 else {
-var valid68 = true;
+var valid69 = true;
 }
-if(valid68){
-if(data107.group !== undefined){
-let data133 = data107.group;
-const _errs340 = errors;
+if(valid69){
+if(data110.group !== undefined){
+let data136 = data110.group;
+const _errs345 = errors;
 if(true){
-if(isString(data133)){
-if(!pattern31.test(data133)){
-return refuse(validate20, instancePath+path58 + i19+path72, 52);
+if(isString(data136)){
+if(!pattern30.test(data136)){
+return refuse(validate20, instancePath+path64 + i21+path78, 53);
 }
 }
 else {
-return refuse(validate20, instancePath+path58 + i19+path72, 1);
+return refuse(validate20, instancePath+path64 + i21+path78, 1);
 }
 }
-var valid68 = _errs340 === errors;
-}
-else {
-var valid68 = true;
-}
-if(valid68){
-if(data107.reads !== undefined){
-let data134 = data107.reads;
-const _errs342 = errors;
-if(!isString(data134)){
-return refuse(validate20, instancePath+path58 + i19+path73, 1);
-}
-if("everything" !== data134){
-return refuse(validate20, instancePath+path58 + i19+path73, 2);
-}
-var valid68 = _errs342 === errors;
+var valid69 = _errs345 === errors;
 }
 else {
-var valid68 = true;
+var valid69 = true;
 }
-if(valid68){
-let data135 = data107.timeoutMs;
-const _errs344 = errors;
-if(!(isInteger(data135))){
-return refuse(validate20, instancePath+path58 + i19+path61, 3);
+if(valid69){
+if(data110.reads !== undefined){
+let data137 = data110.reads;
+const _errs347 = errors;
+if(!isString(data137)){
+return refuse(validate20, instancePath+path64 + i21+path79, 1);
 }
-if(errors === _errs344){
-if(isNumber(data135)){
-if(data135 > 60000 || isNaN(data135)){
-return refuse(validate20, instancePath+path58 + i19+path61, 44);
+if("everything" !== data137){
+return refuse(validate20, instancePath+path64 + i21+path79, 2);
 }
-else {
-if(data135 < 100 || isNaN(data135)){
-return refuse(validate20, instancePath+path58 + i19+path61, 45);
-}
-}
-}
-}
-var valid68 = _errs344 === errors;
-}
-}
-}
-}
-}
-}
+var valid69 = _errs347 === errors;
 }
 else {
-return refuse(validate20, instancePath+path58 + i19, 18);
+var valid69 = true;
+}
+if(valid69){
+let data138 = data110.timeoutMs;
+const _errs349 = errors;
+if(!(isInteger(data138))){
+return refuse(validate20, instancePath+path64 + i21+path67, 3);
+}
+if(errors === _errs349){
+if(isNumber(data138)){
+if(data138 > 60000 || isNaN(data138)){
+return refuse(validate20, instancePath+path64 + i21+path67, 45);
+}
+else {
+if(data138 < 100 || isNaN(data138)){
+return refuse(validate20, instancePath+path64 + i21+path67, 46);
+}
+}
+}
+}
+var valid69 = _errs349 === errors;
+}
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+path64 + i21, 18);
 }
 }
 if(props1 !== true){
@@ -3383,36 +3442,36 @@ props1 = true;
 }
 }
 else if(tag1 === "clock"){
-const _errs346 = errors;
+const _errs351 = errors;
 if(true){
-if(isTable(data107)){
-let missing28;
-if((data107.ask === undefined) && (missing28 = "ask")){
-return refuse(validate20, instancePath+path58 + i19, lacking(missing28));
+if(isTable(data110)){
+let missing27;
+if((data110.ask === undefined) && (missing27 = "ask")){
+return refuse(validate20, instancePath+path64 + i21, lacking(missing27));
 }
 else {
-const _errs348 = errors;
-for(const key29 in data107){
-if(!(key29 === "ask")){
-return refuse(validate20, instancePath+path58 + i19, 0);
+const _errs353 = errors;
+for(const key28 in data110){
+if(!(key28 === "ask")){
+return refuse(validate20, instancePath+path64 + i21, 0);
 break;
 }
 }
-if(_errs348 === errors){
-if(data107.ask !== undefined){
-let data136 = data107.ask;
-if(!isString(data136)){
-return refuse(validate20, instancePath+path58 + i19+path59, 1);
+if(_errs353 === errors){
+if(data110.ask !== undefined){
+let data139 = data110.ask;
+if(!isString(data139)){
+return refuse(validate20, instancePath+path64 + i21+path65, 1);
 }
-if("clock" !== data136){
-return refuse(validate20, instancePath+path58 + i19+path59, 2);
+if("clock" !== data139){
+return refuse(validate20, instancePath+path64 + i21+path65, 2);
 }
 }
 }
 }
 }
 else {
-return refuse(validate20, instancePath+path58 + i19, 18);
+return refuse(validate20, instancePath+path64 + i21, 18);
 }
 }
 if(props1 !== true){
@@ -3420,134 +3479,134 @@ props1 = true;
 }
 }
 else if(tag1 === "ports"){
-const _errs351 = errors;
+const _errs356 = errors;
 if(true){
-if(isTable(data107)){
-let missing29;
-if(((data107.ask === undefined) && (missing29 = "ask")) || ((data107.ports === undefined) && (missing29 = "ports"))){
-return refuse(validate20, instancePath+path58 + i19, lacking(missing29));
+if(isTable(data110)){
+let missing28;
+if(((data110.ask === undefined) && (missing28 = "ask")) || ((data110.ports === undefined) && (missing28 = "ports"))){
+return refuse(validate20, instancePath+path64 + i21, lacking(missing28));
 }
 else {
-const _errs353 = errors;
-for(const key30 in data107){
-if(!((key30 === "ask") || (key30 === "ports"))){
-return refuse(validate20, instancePath+path58 + i19, 0);
+const _errs358 = errors;
+for(const key29 in data110){
+if(!((key29 === "ask") || (key29 === "ports"))){
+return refuse(validate20, instancePath+path64 + i21, 0);
 break;
 }
 }
-if(_errs353 === errors){
-if(data107.ask !== undefined){
-let data137 = data107.ask;
-const _errs354 = errors;
-if(!isString(data137)){
-return refuse(validate20, instancePath+path58 + i19+path59, 1);
+if(_errs358 === errors){
+if(data110.ask !== undefined){
+let data140 = data110.ask;
+const _errs359 = errors;
+if(!isString(data140)){
+return refuse(validate20, instancePath+path64 + i21+path65, 1);
 }
-if("ports" !== data137){
-return refuse(validate20, instancePath+path58 + i19+path59, 2);
+if("ports" !== data140){
+return refuse(validate20, instancePath+path64 + i21+path65, 2);
 }
-var valid73 = _errs354 === errors;
-}
-else {
-var valid73 = true;
-}
-if(valid73){
-if(data107.ports !== undefined){
-let data138 = data107.ports;
-const _errs356 = errors;
-if(true){
-if(isArray(data138)){
-if(data138.length > 256){
-return refuse(validate20, instancePath+path58 + i19+path74, 51);
+var valid74 = _errs359 === errors;
 }
 else {
 var valid74 = true;
-const len22 = data138.length;
-for(let i22=0; i22<len22; i22++){
-let data139 = data138[i22];
-const _errs358 = errors;
-if(true){
-if(isTable(data139)){
-let missing30;
-if(((data139.transport === undefined) && (missing30 = "transport")) || ((data139.port === undefined) && (missing30 = "port"))){
-return refuse(validate20, instancePath+path58 + i19+path75 + i22, lacking(missing30));
 }
-else {
-const _errs360 = errors;
-for(const key31 in data139){
-if(!((key31 === "transport") || (key31 === "port"))){
-return refuse(validate20, instancePath+path58 + i19+path75 + i22, 0);
-break;
-}
-}
-if(_errs360 === errors){
-if(data139.transport !== undefined){
-let data140 = data139.transport;
+if(valid74){
+if(data110.ports !== undefined){
+let data141 = data110.ports;
 const _errs361 = errors;
-if(!isString(data140)){
-return refuse(validate20, instancePath+path58 + i19+path75 + i22+path76, 1);
-}
-if(!((data140 === "tcp") || (data140 === "udp"))){
-return refuse(validate20, instancePath+path58 + i19+path75 + i22+path76, 49);
-}
-var valid75 = _errs361 === errors;
+if(true){
+if(isArray(data141)){
+if(data141.length > 256){
+return refuse(validate20, instancePath+path64 + i21+path80, 52);
 }
 else {
 var valid75 = true;
-}
-if(valid75){
-if(data139.port !== undefined){
-let data141 = data139.port;
+const len24 = data141.length;
+for(let i24=0; i24<len24; i24++){
+let data142 = data141[i24];
 const _errs363 = errors;
-if(!(isInteger(data141))){
-return refuse(validate20, instancePath+path58 + i19+path75 + i22+path60, 3);
-}
-if(errors === _errs363){
-if(isNumber(data141)){
-if(data141 > 65535 || isNaN(data141)){
-return refuse(validate20, instancePath+path58 + i19+path75 + i22+path60, 43);
+if(true){
+if(isTable(data142)){
+let missing29;
+if(((data142.transport === undefined) && (missing29 = "transport")) || ((data142.port === undefined) && (missing29 = "port"))){
+return refuse(validate20, instancePath+path64 + i21+path81 + i24, lacking(missing29));
 }
 else {
-if(data141 < 1 || isNaN(data141)){
-return refuse(validate20, instancePath+path58 + i19+path75 + i22+path60, 5);
+const _errs365 = errors;
+for(const key30 in data142){
+if(!((key30 === "transport") || (key30 === "port"))){
+return refuse(validate20, instancePath+path64 + i21+path81 + i24, 0);
+break;
 }
 }
+if(_errs365 === errors){
+if(data142.transport !== undefined){
+let data143 = data142.transport;
+const _errs366 = errors;
+if(!isString(data143)){
+return refuse(validate20, instancePath+path64 + i21+path81 + i24+path82, 1);
+}
+if(!((data143 === "tcp") || (data143 === "udp"))){
+return refuse(validate20, instancePath+path64 + i21+path81 + i24+path82, 50);
+}
+var valid76 = _errs366 === errors;
+}
+else {
+var valid76 = true;
+}
+if(valid76){
+if(data142.port !== undefined){
+let data144 = data142.port;
+const _errs368 = errors;
+if(!(isInteger(data144))){
+return refuse(validate20, instancePath+path64 + i21+path81 + i24+path66, 3);
+}
+if(errors === _errs368){
+if(isNumber(data144)){
+if(data144 > 65535 || isNaN(data144)){
+return refuse(validate20, instancePath+path64 + i21+path81 + i24+path66, 44);
+}
+else {
+if(data144 < 1 || isNaN(data144)){
+return refuse(validate20, instancePath+path64 + i21+path81 + i24+path66, 5);
+}
+}
+}
+}
+var valid76 = _errs368 === errors;
+}
+else {
+var valid76 = true;
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+path64 + i21+path81 + i24, 18);
 }
 }
 var valid75 = _errs363 === errors;
-}
-else {
-var valid75 = true;
-}
-}
-}
-}
-}
-else {
-return refuse(validate20, instancePath+path58 + i19+path75 + i22, 18);
-}
-}
-var valid74 = _errs358 === errors;
-if(!valid74){
+if(!valid75){
 break;
 }
 }
 }
 }
 else {
-return refuse(validate20, instancePath+path58 + i19+path74, 14);
+return refuse(validate20, instancePath+path64 + i21+path80, 14);
 }
 }
-var valid73 = _errs356 === errors;
-}
-else {
-var valid73 = true;
-}
-}
-}
-}
+var valid74 = _errs361 === errors;
 }
 else {
-return refuse(validate20, instancePath+path58 + i19, 18);
+var valid74 = true;
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+path64 + i21, 18);
 }
 }
 if(props1 !== true){
@@ -3555,89 +3614,89 @@ props1 = true;
 }
 }
 else if(tag1 === "lookup"){
-const _errs365 = errors;
+const _errs370 = errors;
 if(true){
-if(isTable(data107)){
-if(data107.timeoutMs === undefined){
-data107.timeoutMs = 5000;
+if(isTable(data110)){
+if(data110.timeoutMs === undefined){
+data110.timeoutMs = 5000;
 }
-let missing31;
-if(((data107.ask === undefined) && (missing31 = "ask")) || ((data107.name === undefined) && (missing31 = "name"))){
-return refuse(validate20, instancePath+path58 + i19, lacking(missing31));
+let missing30;
+if(((data110.ask === undefined) && (missing30 = "ask")) || ((data110.name === undefined) && (missing30 = "name"))){
+return refuse(validate20, instancePath+path64 + i21, lacking(missing30));
 }
 else {
-const _errs367 = errors;
-for(const key32 in data107){
-if(!(((key32 === "ask") || (key32 === "name")) || (key32 === "timeoutMs"))){
-return refuse(validate20, instancePath+path58 + i19, 0);
+const _errs372 = errors;
+for(const key31 in data110){
+if(!(((key31 === "ask") || (key31 === "name")) || (key31 === "timeoutMs"))){
+return refuse(validate20, instancePath+path64 + i21, 0);
 break;
 }
 }
-if(_errs367 === errors){
-if(data107.ask !== undefined){
-let data142 = data107.ask;
-const _errs368 = errors;
-if(!isString(data142)){
-return refuse(validate20, instancePath+path58 + i19+path59, 1);
+if(_errs372 === errors){
+if(data110.ask !== undefined){
+let data145 = data110.ask;
+const _errs373 = errors;
+if(!isString(data145)){
+return refuse(validate20, instancePath+path64 + i21+path65, 1);
 }
-if("lookup" !== data142){
-return refuse(validate20, instancePath+path58 + i19+path59, 2);
+if("lookup" !== data145){
+return refuse(validate20, instancePath+path64 + i21+path65, 2);
 }
-var valid77 = _errs368 === errors;
+var valid78 = _errs373 === errors;
 }
 else {
-var valid77 = true;
+var valid78 = true;
 }
-if(valid77){
-if(data107.name !== undefined){
-let data143 = data107.name;
-const _errs370 = errors;
+if(valid78){
+if(data110.name !== undefined){
+let data146 = data110.name;
+const _errs375 = errors;
 if(true){
-if(isString(data143)){
-if(isLonger(data143, 253)){
-return refuse(validate20, instancePath+path58 + i19+path22, 53);
+if(isString(data146)){
+if(isLonger(data146, 253)){
+return refuse(validate20, instancePath+path64 + i21+path22, 54);
 }
 else {
-if(data143.length < 1){
-return refuse(validate20, instancePath+path58 + i19+path22, 21);
-}
-}
-}
-else {
-return refuse(validate20, instancePath+path58 + i19+path22, 1);
-}
-}
-var valid77 = _errs370 === errors;
-}
-else {
-var valid77 = true;
-}
-if(valid77){
-let data144 = data107.timeoutMs;
-const _errs372 = errors;
-if(!(isInteger(data144))){
-return refuse(validate20, instancePath+path58 + i19+path61, 3);
-}
-if(errors === _errs372){
-if(isNumber(data144)){
-if(data144 > 60000 || isNaN(data144)){
-return refuse(validate20, instancePath+path58 + i19+path61, 44);
-}
-else {
-if(data144 < 100 || isNaN(data144)){
-return refuse(validate20, instancePath+path58 + i19+path61, 45);
-}
-}
-}
-}
-var valid77 = _errs372 === errors;
-}
-}
+if(data146.length < 1){
+return refuse(validate20, instancePath+path64 + i21+path22, 21);
 }
 }
 }
 else {
-return refuse(validate20, instancePath+path58 + i19, 18);
+return refuse(validate20, instancePath+path64 + i21+path22, 1);
+}
+}
+var valid78 = _errs375 === errors;
+}
+else {
+var valid78 = true;
+}
+if(valid78){
+let data147 = data110.timeoutMs;
+const _errs377 = errors;
+if(!(isInteger(data147))){
+return refuse(validate20, instancePath+path64 + i21+path67, 3);
+}
+if(errors === _errs377){
+if(isNumber(data147)){
+if(data147 > 60000 || isNaN(data147)){
+return refuse(validate20, instancePath+path64 + i21+path67, 45);
+}
+else {
+if(data147 < 100 || isNaN(data147)){
+return refuse(validate20, instancePath+path64 + i21+path67, 46);
+}
+}
+}
+}
+var valid78 = _errs377 === errors;
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+path64 + i21, 18);
 }
 }
 if(props1 !== true){
@@ -3645,98 +3704,98 @@ props1 = true;
 }
 }
 else if(tag1 === "listen"){
-const _errs374 = errors;
+const _errs379 = errors;
 if(true){
-if(isTable(data107)){
-let missing32;
-if(((((data107.ask === undefined) && (missing32 = "ask")) || ((data107.transport === undefined) && (missing32 = "transport"))) || ((data107.port === undefined) && (missing32 = "port"))) || ((data107.forMs === undefined) && (missing32 = "forMs"))){
-return refuse(validate20, instancePath+path58 + i19, lacking(missing32));
+if(isTable(data110)){
+let missing31;
+if(((((data110.ask === undefined) && (missing31 = "ask")) || ((data110.transport === undefined) && (missing31 = "transport"))) || ((data110.port === undefined) && (missing31 = "port"))) || ((data110.forMs === undefined) && (missing31 = "forMs"))){
+return refuse(validate20, instancePath+path64 + i21, lacking(missing31));
 }
 else {
-const _errs376 = errors;
-for(const key33 in data107){
-if(!((((key33 === "ask") || (key33 === "transport")) || (key33 === "port")) || (key33 === "forMs"))){
-return refuse(validate20, instancePath+path58 + i19, 0);
+const _errs381 = errors;
+for(const key32 in data110){
+if(!((((key32 === "ask") || (key32 === "transport")) || (key32 === "port")) || (key32 === "forMs"))){
+return refuse(validate20, instancePath+path64 + i21, 0);
 break;
 }
 }
-if(_errs376 === errors){
-if(data107.ask !== undefined){
-let data145 = data107.ask;
-const _errs377 = errors;
-if(!isString(data145)){
-return refuse(validate20, instancePath+path58 + i19+path59, 1);
+if(_errs381 === errors){
+if(data110.ask !== undefined){
+let data148 = data110.ask;
+const _errs382 = errors;
+if(!isString(data148)){
+return refuse(validate20, instancePath+path64 + i21+path65, 1);
 }
-if("listen" !== data145){
-return refuse(validate20, instancePath+path58 + i19+path59, 2);
+if("listen" !== data148){
+return refuse(validate20, instancePath+path64 + i21+path65, 2);
 }
-var valid79 = _errs377 === errors;
-}
-else {
-var valid79 = true;
-}
-if(valid79){
-if(data107.transport !== undefined){
-let data146 = data107.transport;
-const _errs379 = errors;
-if(!isString(data146)){
-return refuse(validate20, instancePath+path58 + i19+path76, 1);
-}
-if(!((data146 === "tcp") || (data146 === "udp"))){
-return refuse(validate20, instancePath+path58 + i19+path76, 49);
-}
-var valid79 = _errs379 === errors;
+var valid80 = _errs382 === errors;
 }
 else {
-var valid79 = true;
+var valid80 = true;
 }
-if(valid79){
-if(data107.port !== undefined){
-let data147 = data107.port;
-const _errs381 = errors;
-if(!(isInteger(data147))){
-return refuse(validate20, instancePath+path58 + i19+path60, 3);
+if(valid80){
+if(data110.transport !== undefined){
+let data149 = data110.transport;
+const _errs384 = errors;
+if(!isString(data149)){
+return refuse(validate20, instancePath+path64 + i21+path82, 1);
 }
-if(errors === _errs381){
-if(isNumber(data147)){
-if(data147 > 65535 || isNaN(data147)){
-return refuse(validate20, instancePath+path58 + i19+path60, 43);
+if(!((data149 === "tcp") || (data149 === "udp"))){
+return refuse(validate20, instancePath+path64 + i21+path82, 50);
 }
-else {
-if(data147 < 1 || isNaN(data147)){
-return refuse(validate20, instancePath+path58 + i19+path60, 5);
-}
-}
-}
-}
-var valid79 = _errs381 === errors;
+var valid80 = _errs384 === errors;
 }
 else {
-var valid79 = true;
+var valid80 = true;
 }
-if(valid79){
-if(data107.forMs !== undefined){
-let data148 = data107.forMs;
-const _errs383 = errors;
-if(!(isInteger(data148))){
-return refuse(validate20, instancePath+path58 + i19+path77, 3);
+if(valid80){
+if(data110.port !== undefined){
+let data150 = data110.port;
+const _errs386 = errors;
+if(!(isInteger(data150))){
+return refuse(validate20, instancePath+path64 + i21+path66, 3);
 }
-if(errors === _errs383){
-if(isNumber(data148)){
-if(data148 > 60000 || isNaN(data148)){
-return refuse(validate20, instancePath+path58 + i19+path77, 44);
-}
-else {
-if(data148 < 100 || isNaN(data148)){
-return refuse(validate20, instancePath+path58 + i19+path77, 45);
-}
-}
-}
-}
-var valid79 = _errs383 === errors;
+if(errors === _errs386){
+if(isNumber(data150)){
+if(data150 > 65535 || isNaN(data150)){
+return refuse(validate20, instancePath+path64 + i21+path66, 44);
 }
 else {
-var valid79 = true;
+if(data150 < 1 || isNaN(data150)){
+return refuse(validate20, instancePath+path64 + i21+path66, 5);
+}
+}
+}
+}
+var valid80 = _errs386 === errors;
+}
+else {
+var valid80 = true;
+}
+if(valid80){
+if(data110.forMs !== undefined){
+let data151 = data110.forMs;
+const _errs388 = errors;
+if(!(isInteger(data151))){
+return refuse(validate20, instancePath+path64 + i21+path83, 3);
+}
+if(errors === _errs388){
+if(isNumber(data151)){
+if(data151 > 60000 || isNaN(data151)){
+return refuse(validate20, instancePath+path64 + i21+path83, 45);
+}
+else {
+if(data151 < 100 || isNaN(data151)){
+return refuse(validate20, instancePath+path64 + i21+path83, 46);
+}
+}
+}
+}
+var valid80 = _errs388 === errors;
+}
+else {
+var valid80 = true;
 }
 }
 }
@@ -3745,7 +3804,7 @@ var valid79 = true;
 }
 }
 else {
-return refuse(validate20, instancePath+path58 + i19, 18);
+return refuse(validate20, instancePath+path64 + i21, 18);
 }
 }
 if(props1 !== true){
@@ -3753,101 +3812,101 @@ props1 = true;
 }
 }
 else if(tag1 === "udp"){
-const _errs385 = errors;
+const _errs390 = errors;
 if(true){
-if(isTable(data107)){
-if(data107.timeoutMs === undefined){
-data107.timeoutMs = 5000;
+if(isTable(data110)){
+if(data110.timeoutMs === undefined){
+data110.timeoutMs = 5000;
 }
-let missing33;
-if((((data107.ask === undefined) && (missing33 = "ask")) || ((data107.host === undefined) && (missing33 = "host"))) || ((data107.port === undefined) && (missing33 = "port"))){
-return refuse(validate20, instancePath+path58 + i19, lacking(missing33));
+let missing32;
+if((((data110.ask === undefined) && (missing32 = "ask")) || ((data110.host === undefined) && (missing32 = "host"))) || ((data110.port === undefined) && (missing32 = "port"))){
+return refuse(validate20, instancePath+path64 + i21, lacking(missing32));
 }
 else {
-const _errs387 = errors;
-for(const key34 in data107){
-if(!((((key34 === "ask") || (key34 === "host")) || (key34 === "port")) || (key34 === "timeoutMs"))){
-return refuse(validate20, instancePath+path58 + i19, 0);
+const _errs392 = errors;
+for(const key33 in data110){
+if(!((((key33 === "ask") || (key33 === "host")) || (key33 === "port")) || (key33 === "timeoutMs"))){
+return refuse(validate20, instancePath+path64 + i21, 0);
 break;
 }
 }
-if(_errs387 === errors){
-if(data107.ask !== undefined){
-let data149 = data107.ask;
-const _errs388 = errors;
-if(!isString(data149)){
-return refuse(validate20, instancePath+path58 + i19+path59, 1);
+if(_errs392 === errors){
+if(data110.ask !== undefined){
+let data152 = data110.ask;
+const _errs393 = errors;
+if(!isString(data152)){
+return refuse(validate20, instancePath+path64 + i21+path65, 1);
 }
-if("udp" !== data149){
-return refuse(validate20, instancePath+path58 + i19+path59, 2);
+if("udp" !== data152){
+return refuse(validate20, instancePath+path64 + i21+path65, 2);
 }
-var valid81 = _errs388 === errors;
+var valid82 = _errs393 === errors;
 }
 else {
-var valid81 = true;
+var valid82 = true;
 }
-if(valid81){
-if(data107.host !== undefined){
-let data150 = data107.host;
-const _errs390 = errors;
+if(valid82){
+if(data110.host !== undefined){
+let data153 = data110.host;
+const _errs395 = errors;
 if(true){
-if(isString(data150)){
-if(isLonger(data150, 255)){
-return refuse(validate20, instancePath+path58 + i19+path2, 42);
+if(isString(data153)){
+if(isLonger(data153, 255)){
+return refuse(validate20, instancePath+path64 + i21+path2, 43);
 }
 }
 else {
-return refuse(validate20, instancePath+path58 + i19+path2, 1);
+return refuse(validate20, instancePath+path64 + i21+path2, 1);
 }
 }
-var valid81 = _errs390 === errors;
-}
-else {
-var valid81 = true;
-}
-if(valid81){
-if(data107.port !== undefined){
-let data151 = data107.port;
-const _errs392 = errors;
-if(!(isInteger(data151))){
-return refuse(validate20, instancePath+path58 + i19+path60, 3);
-}
-if(errors === _errs392){
-if(isNumber(data151)){
-if(data151 > 65535 || isNaN(data151)){
-return refuse(validate20, instancePath+path58 + i19+path60, 43);
+var valid82 = _errs395 === errors;
 }
 else {
-if(data151 < 1 || isNaN(data151)){
-return refuse(validate20, instancePath+path58 + i19+path60, 5);
+var valid82 = true;
 }
+if(valid82){
+if(data110.port !== undefined){
+let data154 = data110.port;
+const _errs397 = errors;
+if(!(isInteger(data154))){
+return refuse(validate20, instancePath+path64 + i21+path66, 3);
 }
-}
-}
-var valid81 = _errs392 === errors;
-}
-else {
-var valid81 = true;
-}
-if(valid81){
-let data152 = data107.timeoutMs;
-const _errs394 = errors;
-if(!(isInteger(data152))){
-return refuse(validate20, instancePath+path58 + i19+path61, 3);
-}
-if(errors === _errs394){
-if(isNumber(data152)){
-if(data152 > 60000 || isNaN(data152)){
-return refuse(validate20, instancePath+path58 + i19+path61, 44);
+if(errors === _errs397){
+if(isNumber(data154)){
+if(data154 > 65535 || isNaN(data154)){
+return refuse(validate20, instancePath+path64 + i21+path66, 44);
 }
 else {
-if(data152 < 100 || isNaN(data152)){
-return refuse(validate20, instancePath+path58 + i19+path61, 45);
+if(data154 < 1 || isNaN(data154)){
+return refuse(validate20, instancePath+path64 + i21+path66, 5);
 }
 }
 }
 }
-var valid81 = _errs394 === errors;
+var valid82 = _errs397 === errors;
+}
+else {
+var valid82 = true;
+}
+if(valid82){
+let data155 = data110.timeoutMs;
+const _errs399 = errors;
+if(!(isInteger(data155))){
+return refuse(validate20, instancePath+path64 + i21+path67, 3);
+}
+if(errors === _errs399){
+if(isNumber(data155)){
+if(data155 > 60000 || isNaN(data155)){
+return refuse(validate20, instancePath+path64 + i21+path67, 45);
+}
+else {
+if(data155 < 100 || isNaN(data155)){
+return refuse(validate20, instancePath+path64 + i21+path67, 46);
+}
+}
+}
+}
+var valid82 = _errs399 === errors;
 }
 }
 }
@@ -3855,7 +3914,7 @@ var valid81 = _errs394 === errors;
 }
 }
 else {
-return refuse(validate20, instancePath+path58 + i19, 18);
+return refuse(validate20, instancePath+path64 + i21, 18);
 }
 }
 if(props1 !== true){
@@ -3863,78 +3922,78 @@ props1 = true;
 }
 }
 else if(tag1 === "processes"){
-const _errs396 = errors;
+const _errs401 = errors;
 if(true){
-if(isTable(data107)){
-let missing34;
-if((data107.ask === undefined) && (missing34 = "ask")){
-return refuse(validate20, instancePath+path58 + i19, lacking(missing34));
+if(isTable(data110)){
+let missing33;
+if((data110.ask === undefined) && (missing33 = "ask")){
+return refuse(validate20, instancePath+path64 + i21, lacking(missing33));
 }
 else {
-const _errs398 = errors;
-for(const key35 in data107){
-if(!(((key35 === "ask") || (key35 === "name")) || (key35 === "arguments"))){
-return refuse(validate20, instancePath+path58 + i19, 0);
+const _errs403 = errors;
+for(const key34 in data110){
+if(!(((key34 === "ask") || (key34 === "name")) || (key34 === "arguments"))){
+return refuse(validate20, instancePath+path64 + i21, 0);
 break;
 }
 }
-if(_errs398 === errors){
-if(data107.ask !== undefined){
-let data153 = data107.ask;
-const _errs399 = errors;
-if(!isString(data153)){
-return refuse(validate20, instancePath+path58 + i19+path59, 1);
+if(_errs403 === errors){
+if(data110.ask !== undefined){
+let data156 = data110.ask;
+const _errs404 = errors;
+if(!isString(data156)){
+return refuse(validate20, instancePath+path64 + i21+path65, 1);
 }
-if("processes" !== data153){
-return refuse(validate20, instancePath+path58 + i19+path59, 2);
+if("processes" !== data156){
+return refuse(validate20, instancePath+path64 + i21+path65, 2);
 }
-var valid83 = _errs399 === errors;
+var valid84 = _errs404 === errors;
 }
 else {
-var valid83 = true;
+var valid84 = true;
 }
-if(valid83){
-if(data107.name !== undefined){
-let data154 = data107.name;
-const _errs401 = errors;
+if(valid84){
+if(data110.name !== undefined){
+let data157 = data110.name;
+const _errs406 = errors;
 if(true){
-if(isString(data154)){
-if(isLonger(data154, 256)){
-return refuse(validate20, instancePath+path58 + i19+path22, 50);
+if(isString(data157)){
+if(isLonger(data157, 256)){
+return refuse(validate20, instancePath+path64 + i21+path22, 51);
 }
 else {
-if(data154.length < 1){
-return refuse(validate20, instancePath+path58 + i19+path22, 21);
-}
-}
-}
-else {
-return refuse(validate20, instancePath+path58 + i19+path22, 1);
-}
-}
-var valid83 = _errs401 === errors;
-}
-else {
-var valid83 = true;
-}
-if(valid83){
-if(data107.arguments !== undefined){
-const _errs403 = errors;
-if(typeof data107.arguments !== "boolean"){
-return refuse(validate20, instancePath+path58 + i19+"/arguments", 28);
-}
-var valid83 = _errs403 === errors;
-}
-else {
-var valid83 = true;
-}
-}
-}
+if(data157.length < 1){
+return refuse(validate20, instancePath+path64 + i21+path22, 21);
 }
 }
 }
 else {
-return refuse(validate20, instancePath+path58 + i19, 18);
+return refuse(validate20, instancePath+path64 + i21+path22, 1);
+}
+}
+var valid84 = _errs406 === errors;
+}
+else {
+var valid84 = true;
+}
+if(valid84){
+if(data110.arguments !== undefined){
+const _errs408 = errors;
+if(typeof data110.arguments !== "boolean"){
+return refuse(validate20, instancePath+path64 + i21+"/arguments", 28);
+}
+var valid84 = _errs408 === errors;
+}
+else {
+var valid84 = true;
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+path64 + i21, 18);
 }
 }
 if(props1 !== true){
@@ -3942,66 +4001,66 @@ props1 = true;
 }
 }
 else if(tag1 === "sockets"){
-const _errs405 = errors;
+const _errs410 = errors;
 if(true){
-if(isTable(data107)){
-let missing35;
-if((data107.ask === undefined) && (missing35 = "ask")){
-return refuse(validate20, instancePath+path58 + i19, lacking(missing35));
+if(isTable(data110)){
+let missing34;
+if((data110.ask === undefined) && (missing34 = "ask")){
+return refuse(validate20, instancePath+path64 + i21, lacking(missing34));
 }
 else {
-const _errs407 = errors;
-for(const key36 in data107){
-if(!((key36 === "ask") || (key36 === "port"))){
-return refuse(validate20, instancePath+path58 + i19, 0);
+const _errs412 = errors;
+for(const key35 in data110){
+if(!((key35 === "ask") || (key35 === "port"))){
+return refuse(validate20, instancePath+path64 + i21, 0);
 break;
 }
 }
-if(_errs407 === errors){
-if(data107.ask !== undefined){
-let data156 = data107.ask;
-const _errs408 = errors;
-if(!isString(data156)){
-return refuse(validate20, instancePath+path58 + i19+path59, 1);
+if(_errs412 === errors){
+if(data110.ask !== undefined){
+let data159 = data110.ask;
+const _errs413 = errors;
+if(!isString(data159)){
+return refuse(validate20, instancePath+path64 + i21+path65, 1);
 }
-if("sockets" !== data156){
-return refuse(validate20, instancePath+path58 + i19+path59, 2);
+if("sockets" !== data159){
+return refuse(validate20, instancePath+path64 + i21+path65, 2);
 }
-var valid85 = _errs408 === errors;
-}
-else {
-var valid85 = true;
-}
-if(valid85){
-if(data107.port !== undefined){
-let data157 = data107.port;
-const _errs410 = errors;
-if(!(isInteger(data157))){
-return refuse(validate20, instancePath+path58 + i19+path60, 3);
-}
-if(errors === _errs410){
-if(isNumber(data157)){
-if(data157 > 65535 || isNaN(data157)){
-return refuse(validate20, instancePath+path58 + i19+path60, 43);
+var valid86 = _errs413 === errors;
 }
 else {
-if(data157 < 1 || isNaN(data157)){
-return refuse(validate20, instancePath+path58 + i19+path60, 5);
+var valid86 = true;
 }
+if(valid86){
+if(data110.port !== undefined){
+let data160 = data110.port;
+const _errs415 = errors;
+if(!(isInteger(data160))){
+return refuse(validate20, instancePath+path64 + i21+path66, 3);
 }
-}
-}
-var valid85 = _errs410 === errors;
+if(errors === _errs415){
+if(isNumber(data160)){
+if(data160 > 65535 || isNaN(data160)){
+return refuse(validate20, instancePath+path64 + i21+path66, 44);
 }
 else {
-var valid85 = true;
+if(data160 < 1 || isNaN(data160)){
+return refuse(validate20, instancePath+path64 + i21+path66, 5);
+}
+}
+}
+}
+var valid86 = _errs415 === errors;
+}
+else {
+var valid86 = true;
 }
 }
 }
 }
 }
 else {
-return refuse(validate20, instancePath+path58 + i19, 18);
+return refuse(validate20, instancePath+path64 + i21, 18);
 }
 }
 if(props1 !== true){
@@ -4009,139 +4068,139 @@ props1 = true;
 }
 }
 else if(tag1 === "journal"){
-const _errs412 = errors;
+const _errs417 = errors;
 if(true){
-if(isTable(data107)){
-if(data107.timeoutMs === undefined){
-data107.timeoutMs = 5000;
+if(isTable(data110)){
+if(data110.timeoutMs === undefined){
+data110.timeoutMs = 5000;
 }
-let missing36;
-if((((data107.ask === undefined) && (missing36 = "ask")) || ((data107.unit === undefined) && (missing36 = "unit"))) || ((data107.lines === undefined) && (missing36 = "lines"))){
-return refuse(validate20, instancePath+path58 + i19, lacking(missing36));
+let missing35;
+if((((data110.ask === undefined) && (missing35 = "ask")) || ((data110.unit === undefined) && (missing35 = "unit"))) || ((data110.lines === undefined) && (missing35 = "lines"))){
+return refuse(validate20, instancePath+path64 + i21, lacking(missing35));
 }
 else {
-const _errs414 = errors;
-for(const key37 in data107){
-if(!(((((key37 === "ask") || (key37 === "unit")) || (key37 === "lines")) || (key37 === "withinMs")) || (key37 === "timeoutMs"))){
-return refuse(validate20, instancePath+path58 + i19, 0);
+const _errs419 = errors;
+for(const key36 in data110){
+if(!(((((key36 === "ask") || (key36 === "unit")) || (key36 === "lines")) || (key36 === "withinMs")) || (key36 === "timeoutMs"))){
+return refuse(validate20, instancePath+path64 + i21, 0);
 break;
 }
 }
-if(_errs414 === errors){
-if(data107.ask !== undefined){
-let data158 = data107.ask;
-const _errs415 = errors;
-if(!isString(data158)){
-return refuse(validate20, instancePath+path58 + i19+path59, 1);
+if(_errs419 === errors){
+if(data110.ask !== undefined){
+let data161 = data110.ask;
+const _errs420 = errors;
+if(!isString(data161)){
+return refuse(validate20, instancePath+path64 + i21+path65, 1);
 }
-if("journal" !== data158){
-return refuse(validate20, instancePath+path58 + i19+path59, 2);
+if("journal" !== data161){
+return refuse(validate20, instancePath+path64 + i21+path65, 2);
 }
-var valid87 = _errs415 === errors;
+var valid88 = _errs420 === errors;
 }
 else {
-var valid87 = true;
+var valid88 = true;
 }
-if(valid87){
-if(data107.unit !== undefined){
-let data159 = data107.unit;
-const _errs417 = errors;
+if(valid88){
+if(data110.unit !== undefined){
+let data162 = data110.unit;
+const _errs422 = errors;
 if(true){
-if(isString(data159)){
-if(isLonger(data159, 256)){
-return refuse(validate20, instancePath+path58 + i19+path78, 50);
+if(isString(data162)){
+if(isLonger(data162, 256)){
+return refuse(validate20, instancePath+path64 + i21+path84, 51);
 }
 else {
-if(data159.length < 1){
-return refuse(validate20, instancePath+path58 + i19+path78, 21);
-}
-}
-}
-else {
-return refuse(validate20, instancePath+path58 + i19+path78, 1);
-}
-}
-var valid87 = _errs417 === errors;
-}
-else {
-var valid87 = true;
-}
-if(valid87){
-if(data107.lines !== undefined){
-let data160 = data107.lines;
-const _errs419 = errors;
-if(!(isInteger(data160))){
-return refuse(validate20, instancePath+path58 + i19+path79, 3);
-}
-if(errors === _errs419){
-if(isNumber(data160)){
-if(data160 > 1000 || isNaN(data160)){
-return refuse(validate20, instancePath+path58 + i19+path79, 54);
-}
-else {
-if(data160 < 1 || isNaN(data160)){
-return refuse(validate20, instancePath+path58 + i19+path79, 5);
-}
-}
-}
-}
-var valid87 = _errs419 === errors;
-}
-else {
-var valid87 = true;
-}
-if(valid87){
-if(data107.withinMs !== undefined){
-let data161 = data107.withinMs;
-const _errs421 = errors;
-if(!(isInteger(data161))){
-return refuse(validate20, instancePath+path58 + i19+path80, 3);
-}
-if(errors === _errs421){
-if(isNumber(data161)){
-if(data161 > 9007199254740991 || isNaN(data161)){
-return refuse(validate20, instancePath+path58 + i19+path80, 4);
-}
-else {
-if(data161 < 1000 || isNaN(data161)){
-return refuse(validate20, instancePath+path58 + i19+path80, 16);
-}
-}
-}
-}
-var valid87 = _errs421 === errors;
-}
-else {
-var valid87 = true;
-}
-if(valid87){
-let data162 = data107.timeoutMs;
-const _errs423 = errors;
-if(!(isInteger(data162))){
-return refuse(validate20, instancePath+path58 + i19+path61, 3);
-}
-if(errors === _errs423){
-if(isNumber(data162)){
-if(data162 > 60000 || isNaN(data162)){
-return refuse(validate20, instancePath+path58 + i19+path61, 44);
-}
-else {
-if(data162 < 100 || isNaN(data162)){
-return refuse(validate20, instancePath+path58 + i19+path61, 45);
-}
-}
-}
-}
-var valid87 = _errs423 === errors;
-}
-}
-}
-}
+if(data162.length < 1){
+return refuse(validate20, instancePath+path64 + i21+path84, 21);
 }
 }
 }
 else {
-return refuse(validate20, instancePath+path58 + i19, 18);
+return refuse(validate20, instancePath+path64 + i21+path84, 1);
+}
+}
+var valid88 = _errs422 === errors;
+}
+else {
+var valid88 = true;
+}
+if(valid88){
+if(data110.lines !== undefined){
+let data163 = data110.lines;
+const _errs424 = errors;
+if(!(isInteger(data163))){
+return refuse(validate20, instancePath+path64 + i21+path85, 3);
+}
+if(errors === _errs424){
+if(isNumber(data163)){
+if(data163 > 1000 || isNaN(data163)){
+return refuse(validate20, instancePath+path64 + i21+path85, 55);
+}
+else {
+if(data163 < 1 || isNaN(data163)){
+return refuse(validate20, instancePath+path64 + i21+path85, 5);
+}
+}
+}
+}
+var valid88 = _errs424 === errors;
+}
+else {
+var valid88 = true;
+}
+if(valid88){
+if(data110.withinMs !== undefined){
+let data164 = data110.withinMs;
+const _errs426 = errors;
+if(!(isInteger(data164))){
+return refuse(validate20, instancePath+path64 + i21+path86, 3);
+}
+if(errors === _errs426){
+if(isNumber(data164)){
+if(data164 > 9007199254740991 || isNaN(data164)){
+return refuse(validate20, instancePath+path64 + i21+path86, 4);
+}
+else {
+if(data164 < 1000 || isNaN(data164)){
+return refuse(validate20, instancePath+path64 + i21+path86, 16);
+}
+}
+}
+}
+var valid88 = _errs426 === errors;
+}
+else {
+var valid88 = true;
+}
+if(valid88){
+let data165 = data110.timeoutMs;
+const _errs428 = errors;
+if(!(isInteger(data165))){
+return refuse(validate20, instancePath+path64 + i21+path67, 3);
+}
+if(errors === _errs428){
+if(isNumber(data165)){
+if(data165 > 60000 || isNaN(data165)){
+return refuse(validate20, instancePath+path64 + i21+path67, 45);
+}
+else {
+if(data165 < 100 || isNaN(data165)){
+return refuse(validate20, instancePath+path64 + i21+path67, 46);
+}
+}
+}
+}
+var valid88 = _errs428 === errors;
+}
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+path64 + i21, 18);
 }
 }
 if(props1 !== true){
@@ -4149,128 +4208,128 @@ props1 = true;
 }
 }
 else if(tag1 === "health"){
-const _errs425 = errors;
+const _errs430 = errors;
 if(true){
-if(isTable(data107)){
-if(data107.timeoutMs === undefined){
-data107.timeoutMs = 5000;
+if(isTable(data110)){
+if(data110.timeoutMs === undefined){
+data110.timeoutMs = 5000;
 }
-let missing37;
-if(((data107.ask === undefined) && (missing37 = "ask")) || ((data107.withinMs === undefined) && (missing37 = "withinMs"))){
-return refuse(validate20, instancePath+path58 + i19, lacking(missing37));
+let missing36;
+if(((data110.ask === undefined) && (missing36 = "ask")) || ((data110.withinMs === undefined) && (missing36 = "withinMs"))){
+return refuse(validate20, instancePath+path64 + i21, lacking(missing36));
 }
 else {
-const _errs427 = errors;
-for(const key38 in data107){
-if(!((((key38 === "ask") || (key38 === "units")) || (key38 === "withinMs")) || (key38 === "timeoutMs"))){
-return refuse(validate20, instancePath+path58 + i19, 0);
+const _errs432 = errors;
+for(const key37 in data110){
+if(!((((key37 === "ask") || (key37 === "units")) || (key37 === "withinMs")) || (key37 === "timeoutMs"))){
+return refuse(validate20, instancePath+path64 + i21, 0);
 break;
 }
 }
-if(_errs427 === errors){
-if(data107.ask !== undefined){
-let data163 = data107.ask;
-const _errs428 = errors;
-if(!isString(data163)){
-return refuse(validate20, instancePath+path58 + i19+path59, 1);
+if(_errs432 === errors){
+if(data110.ask !== undefined){
+let data166 = data110.ask;
+const _errs433 = errors;
+if(!isString(data166)){
+return refuse(validate20, instancePath+path64 + i21+path65, 1);
 }
-if("health" !== data163){
-return refuse(validate20, instancePath+path58 + i19+path59, 2);
+if("health" !== data166){
+return refuse(validate20, instancePath+path64 + i21+path65, 2);
 }
-var valid89 = _errs428 === errors;
-}
-else {
-var valid89 = true;
-}
-if(valid89){
-if(data107.units !== undefined){
-let data164 = data107.units;
-const _errs430 = errors;
-if(true){
-if(isArray(data164)){
-if(data164.length > 256){
-return refuse(validate20, instancePath+path58 + i19+path81, 51);
+var valid90 = _errs433 === errors;
 }
 else {
 var valid90 = true;
-const len23 = data164.length;
-for(let i23=0; i23<len23; i23++){
-let data165 = data164[i23];
-const _errs432 = errors;
+}
+if(valid90){
+if(data110.units !== undefined){
+let data167 = data110.units;
+const _errs435 = errors;
 if(true){
-if(isString(data165)){
-if(isLonger(data165, 256)){
-return refuse(validate20, instancePath+path58 + i19+path82 + i23, 50);
+if(isArray(data167)){
+if(data167.length > 256){
+return refuse(validate20, instancePath+path64 + i21+path87, 52);
 }
 else {
-if(data165.length < 1){
-return refuse(validate20, instancePath+path58 + i19+path82 + i23, 21);
+var valid91 = true;
+const len25 = data167.length;
+for(let i25=0; i25<len25; i25++){
+let data168 = data167[i25];
+const _errs437 = errors;
+if(true){
+if(isString(data168)){
+if(isLonger(data168, 256)){
+return refuse(validate20, instancePath+path64 + i21+path88 + i25, 51);
+}
+else {
+if(data168.length < 1){
+return refuse(validate20, instancePath+path64 + i21+path88 + i25, 21);
 }
 }
 }
 else {
-return refuse(validate20, instancePath+path58 + i19+path82 + i23, 1);
+return refuse(validate20, instancePath+path64 + i21+path88 + i25, 1);
 }
 }
-var valid90 = _errs432 === errors;
-if(!valid90){
+var valid91 = _errs437 === errors;
+if(!valid91){
 break;
 }
 }
 }
 }
 else {
-return refuse(validate20, instancePath+path58 + i19+path81, 14);
+return refuse(validate20, instancePath+path64 + i21+path87, 14);
 }
 }
-var valid89 = _errs430 === errors;
-}
-else {
-var valid89 = true;
-}
-if(valid89){
-if(data107.withinMs !== undefined){
-let data166 = data107.withinMs;
-const _errs434 = errors;
-if(!(isInteger(data166))){
-return refuse(validate20, instancePath+path58 + i19+path80, 3);
-}
-if(errors === _errs434){
-if(isNumber(data166)){
-if(data166 > 9007199254740991 || isNaN(data166)){
-return refuse(validate20, instancePath+path58 + i19+path80, 4);
+var valid90 = _errs435 === errors;
 }
 else {
-if(data166 < 1 || isNaN(data166)){
-return refuse(validate20, instancePath+path58 + i19+path80, 5);
+var valid90 = true;
 }
+if(valid90){
+if(data110.withinMs !== undefined){
+let data169 = data110.withinMs;
+const _errs439 = errors;
+if(!(isInteger(data169))){
+return refuse(validate20, instancePath+path64 + i21+path86, 3);
 }
-}
-}
-var valid89 = _errs434 === errors;
-}
-else {
-var valid89 = true;
-}
-if(valid89){
-let data167 = data107.timeoutMs;
-const _errs436 = errors;
-if(!(isInteger(data167))){
-return refuse(validate20, instancePath+path58 + i19+path61, 3);
-}
-if(errors === _errs436){
-if(isNumber(data167)){
-if(data167 > 60000 || isNaN(data167)){
-return refuse(validate20, instancePath+path58 + i19+path61, 44);
+if(errors === _errs439){
+if(isNumber(data169)){
+if(data169 > 9007199254740991 || isNaN(data169)){
+return refuse(validate20, instancePath+path64 + i21+path86, 4);
 }
 else {
-if(data167 < 100 || isNaN(data167)){
-return refuse(validate20, instancePath+path58 + i19+path61, 45);
+if(data169 < 1 || isNaN(data169)){
+return refuse(validate20, instancePath+path64 + i21+path86, 5);
 }
 }
 }
 }
-var valid89 = _errs436 === errors;
+var valid90 = _errs439 === errors;
+}
+else {
+var valid90 = true;
+}
+if(valid90){
+let data170 = data110.timeoutMs;
+const _errs441 = errors;
+if(!(isInteger(data170))){
+return refuse(validate20, instancePath+path64 + i21+path67, 3);
+}
+if(errors === _errs441){
+if(isNumber(data170)){
+if(data170 > 60000 || isNaN(data170)){
+return refuse(validate20, instancePath+path64 + i21+path67, 45);
+}
+else {
+if(data170 < 100 || isNaN(data170)){
+return refuse(validate20, instancePath+path64 + i21+path67, 46);
+}
+}
+}
+}
+var valid90 = _errs441 === errors;
 }
 }
 }
@@ -4278,7 +4337,7 @@ var valid89 = _errs436 === errors;
 }
 }
 else {
-return refuse(validate20, instancePath+path58 + i19, 18);
+return refuse(validate20, instancePath+path64 + i21, 18);
 }
 }
 if(props1 !== true){
@@ -4286,19 +4345,19 @@ props1 = true;
 }
 }
 else {
-return refuse(validate20, instancePath+path58 + i19, 55);
+return refuse(validate20, instancePath+path64 + i21, 56);
 }
 }
 else {
-return refuse(validate20, instancePath+path58 + i19, 56);
+return refuse(validate20, instancePath+path64 + i21, 57);
 }
 }
 else {
-return refuse(validate20, instancePath+path58 + i19, 18);
+return refuse(validate20, instancePath+path64 + i21, 18);
 }
 }
-var valid53 = _errs268 === errors;
-if(!valid53){
+var valid54 = _errs273 === errors;
+if(!valid54){
 break;
 }
 }
@@ -4306,128 +4365,128 @@ break;
 }
 }
 else {
-return refuse(validate20, instancePath+path57, 14);
+return refuse(validate20, instancePath+path63, 14);
 }
 }
-var valid52 = _errs266 === errors;
+var valid53 = _errs271 === errors;
 }
 else {
-var valid52 = true;
+var valid53 = true;
 }
-if(valid52){
+if(valid53){
 if(data.sealed !== undefined){
-let data168 = data.sealed;
-const _errs438 = errors;
+let data171 = data.sealed;
+const _errs443 = errors;
 if(true){
-if(isArray(data168)){
-if(data168.length > 200){
+if(isArray(data171)){
+if(data171.length > 200){
 return refuse(validate20, instancePath+path20, 23);
 }
 else {
-var valid91 = true;
-const len24 = data168.length;
-for(let i24=0; i24<len24; i24++){
-let data169 = data168[i24];
-const _errs440 = errors;
+var valid92 = true;
+const len26 = data171.length;
+for(let i26=0; i26<len26; i26++){
+let data172 = data171[i26];
+const _errs445 = errors;
 if(true){
-if(isTable(data169)){
-let missing38;
-if((((data169.name === undefined) && (missing38 = "name")) || ((data169.version === undefined) && (missing38 = "version"))) || ((data169.box === undefined) && (missing38 = "box"))){
-return refuse(validate20, instancePath+path21 + i24, lacking(missing38));
+if(isTable(data172)){
+let missing37;
+if((((data172.name === undefined) && (missing37 = "name")) || ((data172.version === undefined) && (missing37 = "version"))) || ((data172.box === undefined) && (missing37 = "box"))){
+return refuse(validate20, instancePath+path21 + i26, lacking(missing37));
 }
 else {
-const _errs442 = errors;
-for(const key39 in data169){
-if(!(((key39 === "name") || (key39 === "version")) || (key39 === "box"))){
-return refuse(validate20, instancePath+path21 + i24, 0);
+const _errs447 = errors;
+for(const key38 in data172){
+if(!(((key38 === "name") || (key38 === "version")) || (key38 === "box"))){
+return refuse(validate20, instancePath+path21 + i26, 0);
 break;
 }
 }
-if(_errs442 === errors){
-if(data169.name !== undefined){
-let data170 = data169.name;
-const _errs443 = errors;
+if(_errs447 === errors){
+if(data172.name !== undefined){
+let data173 = data172.name;
+const _errs448 = errors;
 if(true){
-if(isString(data170)){
-if(!pattern13.test(data170)){
-return refuse(validate20, instancePath+path21 + i24+path22, 24);
+if(isString(data173)){
+if(!pattern13.test(data173)){
+return refuse(validate20, instancePath+path21 + i26+path22, 24);
 }
 else {
-if(isLonger(data170, 200)){
-return refuse(validate20, instancePath+path21 + i24+path22, 25);
+if(isLonger(data173, 200)){
+return refuse(validate20, instancePath+path21 + i26+path22, 25);
 }
 }
 }
 else {
-return refuse(validate20, instancePath+path21 + i24+path22, 1);
+return refuse(validate20, instancePath+path21 + i26+path22, 1);
 }
 }
-var valid92 = _errs443 === errors;
-}
-else {
-var valid92 = true;
-}
-if(valid92){
-if(data169.version !== undefined){
-let data171 = data169.version;
-const _errs445 = errors;
-if(!(isInteger(data171))){
-return refuse(validate20, instancePath+path21 + i24+path23, 3);
-}
-if(errors === _errs445){
-if(isNumber(data171)){
-if(data171 > 9007199254740991 || isNaN(data171)){
-return refuse(validate20, instancePath+path21 + i24+path23, 4);
+var valid93 = _errs448 === errors;
 }
 else {
-if(data171 < 1 || isNaN(data171)){
-return refuse(validate20, instancePath+path21 + i24+path23, 5);
+var valid93 = true;
+}
+if(valid93){
+if(data172.version !== undefined){
+let data174 = data172.version;
+const _errs450 = errors;
+if(!(isInteger(data174))){
+return refuse(validate20, instancePath+path21 + i26+path23, 3);
+}
+if(errors === _errs450){
+if(isNumber(data174)){
+if(data174 > 9007199254740991 || isNaN(data174)){
+return refuse(validate20, instancePath+path21 + i26+path23, 4);
+}
+else {
+if(data174 < 1 || isNaN(data174)){
+return refuse(validate20, instancePath+path21 + i26+path23, 5);
 }
 }
+}
+}
+var valid93 = _errs450 === errors;
+}
+else {
+var valid93 = true;
+}
+if(valid93){
+if(data172.box !== undefined){
+let data175 = data172.box;
+const _errs452 = errors;
+if(true){
+if(errors === _errs452){
+if(isString(data175)){
+if(!pattern14.test(data175)){
+return refuse(validate20, instancePath+path21 + i26+path24, 26);
+}
+else {
+if(isLonger(data175, 65536)){
+return refuse(validate20, instancePath+path21 + i26+path24, 27);
+}
+}
+}
+else {
+return refuse(validate20, instancePath+path21 + i26+path24, 1);
+}
+}
+}
+var valid93 = _errs452 === errors;
+}
+else {
+var valid93 = true;
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+path21 + i26, 18);
 }
 }
 var valid92 = _errs445 === errors;
-}
-else {
-var valid92 = true;
-}
-if(valid92){
-if(data169.box !== undefined){
-let data172 = data169.box;
-const _errs447 = errors;
-if(true){
-if(errors === _errs447){
-if(isString(data172)){
-if(!pattern14.test(data172)){
-return refuse(validate20, instancePath+path21 + i24+path24, 26);
-}
-else {
-if(isLonger(data172, 65536)){
-return refuse(validate20, instancePath+path21 + i24+path24, 27);
-}
-}
-}
-else {
-return refuse(validate20, instancePath+path21 + i24+path24, 1);
-}
-}
-}
-var valid92 = _errs447 === errors;
-}
-else {
-var valid92 = true;
-}
-}
-}
-}
-}
-}
-else {
-return refuse(validate20, instancePath+path21 + i24, 18);
-}
-}
-var valid91 = _errs440 === errors;
-if(!valid91){
+if(!valid92){
 break;
 }
 }
@@ -4437,10 +4496,10 @@ else {
 return refuse(validate20, instancePath+path20, 14);
 }
 }
-var valid52 = _errs438 === errors;
+var valid53 = _errs443 === errors;
 }
 else {
-var valid52 = true;
+var valid53 = true;
 }
 }
 }
@@ -4457,91 +4516,91 @@ props0 = true;
 }
 }
 else if(tag0 === "command"){
-const _errs449 = errors;
+const _errs454 = errors;
 if(true){
 if(isTable(data)){
-let missing39;
-if((((((data.type === undefined) && (missing39 = "type")) || ((data.command === undefined) && (missing39 = "command"))) || ((data.argv === undefined) && (missing39 = "argv"))) || ((data.tty === undefined) && (missing39 = "tty"))) || ((data.timeoutMs === undefined) && (missing39 = "timeoutMs"))){
-return refuse(validate20, instancePath, lacking(missing39));
+let missing38;
+if((((((data.type === undefined) && (missing38 = "type")) || ((data.command === undefined) && (missing38 = "command"))) || ((data.argv === undefined) && (missing38 = "argv"))) || ((data.tty === undefined) && (missing38 = "tty"))) || ((data.timeoutMs === undefined) && (missing38 = "timeoutMs"))){
+return refuse(validate20, instancePath, lacking(missing38));
 }
 else {
-const _errs451 = errors;
-for(const key40 in data){
-if(!(((((((key40 === "type") || (key40 === "command")) || (key40 === "argv")) || (key40 === "tty")) || (key40 === "timeoutMs")) || (key40 === "interactive")) || (key40 === "window"))){
+const _errs456 = errors;
+for(const key39 in data){
+if(!(((((((key39 === "type") || (key39 === "command")) || (key39 === "argv")) || (key39 === "tty")) || (key39 === "timeoutMs")) || (key39 === "interactive")) || (key39 === "window"))){
 return refuse(validate20, instancePath, 0);
 break;
 }
 }
-if(_errs451 === errors){
+if(_errs456 === errors){
 if(data.type !== undefined){
-let data173 = data.type;
-const _errs452 = errors;
-if(!isString(data173)){
+let data176 = data.type;
+const _errs457 = errors;
+if(!isString(data176)){
 return refuse(validate20, instancePath+path0, 1);
 }
-if("command" !== data173){
+if("command" !== data176){
 return refuse(validate20, instancePath+path0, 2);
 }
-var valid94 = _errs452 === errors;
-}
-else {
-var valid94 = true;
-}
-if(valid94){
-if(data.command !== undefined){
-let data174 = data.command;
-const _errs454 = errors;
-if(true){
-if(isString(data174)){
-if(isLonger(data174, 64)){
-return refuse(validate20, instancePath+path83, 20);
-}
-else {
-if(data174.length < 1){
-return refuse(validate20, instancePath+path83, 21);
-}
-}
-}
-else {
-return refuse(validate20, instancePath+path83, 1);
-}
-}
-var valid94 = _errs454 === errors;
-}
-else {
-var valid94 = true;
-}
-if(valid94){
-if(data.argv !== undefined){
-let data175 = data.argv;
-const _errs456 = errors;
-if(true){
-if(isArray(data175)){
-if(data175.length > 256){
-return refuse(validate20, instancePath+path70, 51);
-}
-else {
-if(data175.length < 1){
-return refuse(validate20, instancePath+path70, 41);
+var valid95 = _errs457 === errors;
 }
 else {
 var valid95 = true;
-const len25 = data175.length;
-for(let i25=0; i25<len25; i25++){
-let data176 = data175[i25];
-const _errs458 = errors;
+}
+if(valid95){
+if(data.command !== undefined){
+let data177 = data.command;
+const _errs459 = errors;
 if(true){
-if(isString(data176)){
-if(isLonger(data176, 65536)){
-return refuse(validate20, instancePath+path71 + i25, 27);
+if(isString(data177)){
+if(isLonger(data177, 64)){
+return refuse(validate20, instancePath+path89, 20);
+}
+else {
+if(data177.length < 1){
+return refuse(validate20, instancePath+path89, 21);
+}
 }
 }
 else {
-return refuse(validate20, instancePath+path71 + i25, 1);
+return refuse(validate20, instancePath+path89, 1);
 }
 }
-var valid95 = _errs458 === errors;
-if(!valid95){
+var valid95 = _errs459 === errors;
+}
+else {
+var valid95 = true;
+}
+if(valid95){
+if(data.argv !== undefined){
+let data178 = data.argv;
+const _errs461 = errors;
+if(true){
+if(isArray(data178)){
+if(data178.length > 256){
+return refuse(validate20, instancePath+path76, 52);
+}
+else {
+if(data178.length < 1){
+return refuse(validate20, instancePath+path76, 42);
+}
+else {
+var valid96 = true;
+const len27 = data178.length;
+for(let i27=0; i27<len27; i27++){
+let data179 = data178[i27];
+const _errs463 = errors;
+if(true){
+if(isString(data179)){
+if(isLonger(data179, 65536)){
+return refuse(validate20, instancePath+path77 + i27, 27);
+}
+}
+else {
+return refuse(validate20, instancePath+path77 + i27, 1);
+}
+}
+var valid96 = _errs463 === errors;
+if(!valid96){
 break;
 }
 }
@@ -4549,151 +4608,151 @@ break;
 }
 }
 else {
-return refuse(validate20, instancePath+path70, 14);
+return refuse(validate20, instancePath+path76, 14);
 }
 }
-var valid94 = _errs456 === errors;
+var valid95 = _errs461 === errors;
 }
 else {
-var valid94 = true;
+var valid95 = true;
 }
-if(valid94){
+if(valid95){
 if(data.tty !== undefined){
-const _errs460 = errors;
+const _errs465 = errors;
 if(typeof data.tty !== "boolean"){
-return refuse(validate20, instancePath+path84, 28);
+return refuse(validate20, instancePath+path90, 28);
 }
-var valid94 = _errs460 === errors;
+var valid95 = _errs465 === errors;
 }
 else {
-var valid94 = true;
+var valid95 = true;
 }
-if(valid94){
+if(valid95){
 if(data.timeoutMs !== undefined){
-let data178 = data.timeoutMs;
-const _errs462 = errors;
-if(!(isInteger(data178))){
-return refuse(validate20, instancePath+path61, 3);
-}
-if(errors === _errs462){
-if(isNumber(data178)){
-if(data178 > 86400000 || isNaN(data178)){
-return refuse(validate20, instancePath+path61, 57);
-}
-else {
-if(data178 < 1000 || isNaN(data178)){
-return refuse(validate20, instancePath+path61, 16);
-}
-}
-}
-}
-var valid94 = _errs462 === errors;
-}
-else {
-var valid94 = true;
-}
-if(valid94){
-if(data.interactive !== undefined){
-let data179 = data.interactive;
-const _errs464 = errors;
-if(true){
-if(isTable(data179)){
-let missing40;
-if(((data179.columns === undefined) && (missing40 = "columns")) || ((data179.rows === undefined) && (missing40 = "rows"))){
-return refuse(validate20, instancePath+path85, lacking(missing40));
-}
-else {
-const _errs466 = errors;
-for(const key41 in data179){
-if(!((key41 === "columns") || (key41 === "rows"))){
-return refuse(validate20, instancePath+path85, 0);
-break;
-}
-}
-if(_errs466 === errors){
-if(data179.columns !== undefined){
-let data180 = data179.columns;
+let data181 = data.timeoutMs;
 const _errs467 = errors;
-if(!(isInteger(data180))){
-return refuse(validate20, instancePath+path86, 3);
+if(!(isInteger(data181))){
+return refuse(validate20, instancePath+path67, 3);
 }
 if(errors === _errs467){
-if(isNumber(data180)){
-if(data180 > 1000 || isNaN(data180)){
-return refuse(validate20, instancePath+path86, 54);
-}
-else {
-if(data180 < 1 || isNaN(data180)){
-return refuse(validate20, instancePath+path86, 5);
-}
-}
-}
-}
-var valid96 = _errs467 === errors;
-}
-else {
-var valid96 = true;
-}
-if(valid96){
-if(data179.rows !== undefined){
-let data181 = data179.rows;
-const _errs469 = errors;
-if(!(isInteger(data181))){
-return refuse(validate20, instancePath+path87, 3);
-}
-if(errors === _errs469){
 if(isNumber(data181)){
-if(data181 > 1000 || isNaN(data181)){
-return refuse(validate20, instancePath+path87, 54);
+if(data181 > 86400000 || isNaN(data181)){
+return refuse(validate20, instancePath+path67, 58);
 }
 else {
-if(data181 < 1 || isNaN(data181)){
-return refuse(validate20, instancePath+path87, 5);
+if(data181 < 1000 || isNaN(data181)){
+return refuse(validate20, instancePath+path67, 16);
 }
 }
 }
 }
-var valid96 = _errs469 === errors;
-}
-else {
-var valid96 = true;
-}
-}
-}
-}
+var valid95 = _errs467 === errors;
 }
 else {
-return refuse(validate20, instancePath+path85, 18);
+var valid95 = true;
 }
-}
-var valid94 = _errs464 === errors;
+if(valid95){
+if(data.interactive !== undefined){
+let data182 = data.interactive;
+const _errs469 = errors;
+if(true){
+if(isTable(data182)){
+let missing39;
+if(((data182.columns === undefined) && (missing39 = "columns")) || ((data182.rows === undefined) && (missing39 = "rows"))){
+return refuse(validate20, instancePath+path91, lacking(missing39));
 }
 else {
-var valid94 = true;
-}
-if(valid94){
-if(data.window !== undefined){
-let data182 = data.window;
 const _errs471 = errors;
-if(!(isInteger(data182))){
-return refuse(validate20, instancePath+path88, 3);
+for(const key40 in data182){
+if(!((key40 === "columns") || (key40 === "rows"))){
+return refuse(validate20, instancePath+path91, 0);
+break;
 }
-if(errors === _errs471){
-if(isNumber(data182)){
-if(data182 > 9007199254740991 || isNaN(data182)){
-return refuse(validate20, instancePath+path88, 4);
+}
+if(_errs471 === errors){
+if(data182.columns !== undefined){
+let data183 = data182.columns;
+const _errs472 = errors;
+if(!(isInteger(data183))){
+return refuse(validate20, instancePath+path92, 3);
+}
+if(errors === _errs472){
+if(isNumber(data183)){
+if(data183 > 1000 || isNaN(data183)){
+return refuse(validate20, instancePath+path92, 55);
 }
 else {
-if(data182 < 1 || isNaN(data182)){
-return refuse(validate20, instancePath+path88, 5);
+if(data183 < 1 || isNaN(data183)){
+return refuse(validate20, instancePath+path92, 5);
 }
 }
 }
 }
-var valid94 = _errs471 === errors;
+var valid97 = _errs472 === errors;
 }
 else {
-var valid94 = true;
+var valid97 = true;
+}
+if(valid97){
+if(data182.rows !== undefined){
+let data184 = data182.rows;
+const _errs474 = errors;
+if(!(isInteger(data184))){
+return refuse(validate20, instancePath+path93, 3);
+}
+if(errors === _errs474){
+if(isNumber(data184)){
+if(data184 > 1000 || isNaN(data184)){
+return refuse(validate20, instancePath+path93, 55);
+}
+else {
+if(data184 < 1 || isNaN(data184)){
+return refuse(validate20, instancePath+path93, 5);
+}
+}
+}
+}
+var valid97 = _errs474 === errors;
+}
+else {
+var valid97 = true;
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+path91, 18);
+}
+}
+var valid95 = _errs469 === errors;
+}
+else {
+var valid95 = true;
+}
+if(valid95){
+if(data.window !== undefined){
+let data185 = data.window;
+const _errs476 = errors;
+if(!(isInteger(data185))){
+return refuse(validate20, instancePath+path94, 3);
+}
+if(errors === _errs476){
+if(isNumber(data185)){
+if(data185 > 9007199254740991 || isNaN(data185)){
+return refuse(validate20, instancePath+path94, 4);
+}
+else {
+if(data185 < 1 || isNaN(data185)){
+return refuse(validate20, instancePath+path94, 5);
+}
+}
+}
+}
+var valid95 = _errs476 === errors;
+}
+else {
+var valid95 = true;
 }
 }
 }
@@ -4713,98 +4772,98 @@ props0 = true;
 }
 }
 else if(tag0 === "outputRead"){
-const _errs473 = errors;
+const _errs478 = errors;
 if(true){
 if(isTable(data)){
-let missing41;
-if(((((data.type === undefined) && (missing41 = "type")) || ((data.command === undefined) && (missing41 = "command"))) || ((data.stream === undefined) && (missing41 = "stream"))) || ((data.bytes === undefined) && (missing41 = "bytes"))){
-return refuse(validate20, instancePath, lacking(missing41));
+let missing40;
+if(((((data.type === undefined) && (missing40 = "type")) || ((data.command === undefined) && (missing40 = "command"))) || ((data.stream === undefined) && (missing40 = "stream"))) || ((data.bytes === undefined) && (missing40 = "bytes"))){
+return refuse(validate20, instancePath, lacking(missing40));
 }
 else {
-const _errs475 = errors;
-for(const key42 in data){
-if(!((((key42 === "type") || (key42 === "command")) || (key42 === "stream")) || (key42 === "bytes"))){
+const _errs480 = errors;
+for(const key41 in data){
+if(!((((key41 === "type") || (key41 === "command")) || (key41 === "stream")) || (key41 === "bytes"))){
 return refuse(validate20, instancePath, 0);
 break;
 }
 }
-if(_errs475 === errors){
+if(_errs480 === errors){
 if(data.type !== undefined){
-let data183 = data.type;
-const _errs476 = errors;
-if(!isString(data183)){
+let data186 = data.type;
+const _errs481 = errors;
+if(!isString(data186)){
 return refuse(validate20, instancePath+path0, 1);
 }
-if("outputRead" !== data183){
+if("outputRead" !== data186){
 return refuse(validate20, instancePath+path0, 2);
 }
-var valid98 = _errs476 === errors;
+var valid99 = _errs481 === errors;
 }
 else {
-var valid98 = true;
+var valid99 = true;
 }
-if(valid98){
+if(valid99){
 if(data.command !== undefined){
-let data184 = data.command;
-const _errs478 = errors;
+let data187 = data.command;
+const _errs483 = errors;
 if(true){
-if(isString(data184)){
-if(isLonger(data184, 64)){
-return refuse(validate20, instancePath+path83, 20);
+if(isString(data187)){
+if(isLonger(data187, 64)){
+return refuse(validate20, instancePath+path89, 20);
 }
 else {
-if(data184.length < 1){
-return refuse(validate20, instancePath+path83, 21);
+if(data187.length < 1){
+return refuse(validate20, instancePath+path89, 21);
 }
 }
 }
 else {
-return refuse(validate20, instancePath+path83, 1);
-}
-}
-var valid98 = _errs478 === errors;
-}
-else {
-var valid98 = true;
-}
-if(valid98){
-if(data.stream !== undefined){
-let data185 = data.stream;
-const _errs480 = errors;
-if(!isString(data185)){
 return refuse(validate20, instancePath+path89, 1);
 }
-if(!(((data185 === "stdout") || (data185 === "stderr")) || (data185 === "terminal"))){
-return refuse(validate20, instancePath+path89, 49);
 }
-var valid98 = _errs480 === errors;
+var valid99 = _errs483 === errors;
 }
 else {
-var valid98 = true;
+var valid99 = true;
 }
-if(valid98){
+if(valid99){
+if(data.stream !== undefined){
+let data188 = data.stream;
+const _errs485 = errors;
+if(!isString(data188)){
+return refuse(validate20, instancePath+path95, 1);
+}
+if(!(((data188 === "stdout") || (data188 === "stderr")) || (data188 === "terminal"))){
+return refuse(validate20, instancePath+path95, 50);
+}
+var valid99 = _errs485 === errors;
+}
+else {
+var valid99 = true;
+}
+if(valid99){
 if(data.bytes !== undefined){
-let data186 = data.bytes;
-const _errs482 = errors;
-if(!(isInteger(data186))){
-return refuse(validate20, instancePath+path90, 3);
+let data189 = data.bytes;
+const _errs487 = errors;
+if(!(isInteger(data189))){
+return refuse(validate20, instancePath+path96, 3);
 }
-if(errors === _errs482){
-if(isNumber(data186)){
-if(data186 > 9007199254740991 || isNaN(data186)){
-return refuse(validate20, instancePath+path90, 4);
-}
-else {
-if(data186 < 0 || isNaN(data186)){
-return refuse(validate20, instancePath+path90, 7);
-}
-}
-}
-}
-var valid98 = _errs482 === errors;
+if(errors === _errs487){
+if(isNumber(data189)){
+if(data189 > 9007199254740991 || isNaN(data189)){
+return refuse(validate20, instancePath+path96, 4);
 }
 else {
-var valid98 = true;
+if(data189 < 0 || isNaN(data189)){
+return refuse(validate20, instancePath+path96, 7);
+}
+}
+}
+}
+var valid99 = _errs487 === errors;
+}
+else {
+var valid99 = true;
 }
 }
 }
@@ -4821,124 +4880,124 @@ props0 = true;
 }
 }
 else if(tag0 === "type"){
-const _errs484 = errors;
+const _errs489 = errors;
 if(true){
 if(isTable(data)){
-let missing42;
-if(((((data.type === undefined) && (missing42 = "type")) || ((data.command === undefined) && (missing42 = "command"))) || ((data.at === undefined) && (missing42 = "at"))) || ((data.bytes === undefined) && (missing42 = "bytes"))){
-return refuse(validate20, instancePath, lacking(missing42));
+let missing41;
+if(((((data.type === undefined) && (missing41 = "type")) || ((data.command === undefined) && (missing41 = "command"))) || ((data.at === undefined) && (missing41 = "at"))) || ((data.bytes === undefined) && (missing41 = "bytes"))){
+return refuse(validate20, instancePath, lacking(missing41));
 }
 else {
-const _errs486 = errors;
-for(const key43 in data){
-if(!(((((key43 === "type") || (key43 === "command")) || (key43 === "at")) || (key43 === "bytes")) || (key43 === "last"))){
+const _errs491 = errors;
+for(const key42 in data){
+if(!(((((key42 === "type") || (key42 === "command")) || (key42 === "at")) || (key42 === "bytes")) || (key42 === "last"))){
 return refuse(validate20, instancePath, 0);
 break;
 }
 }
-if(_errs486 === errors){
+if(_errs491 === errors){
 if(data.type !== undefined){
-let data187 = data.type;
-const _errs487 = errors;
-if(!isString(data187)){
+let data190 = data.type;
+const _errs492 = errors;
+if(!isString(data190)){
 return refuse(validate20, instancePath+path0, 1);
 }
-if("type" !== data187){
+if("type" !== data190){
 return refuse(validate20, instancePath+path0, 2);
 }
-var valid100 = _errs487 === errors;
+var valid101 = _errs492 === errors;
 }
 else {
-var valid100 = true;
+var valid101 = true;
 }
-if(valid100){
+if(valid101){
 if(data.command !== undefined){
-let data188 = data.command;
-const _errs489 = errors;
+let data191 = data.command;
+const _errs494 = errors;
 if(true){
-if(isString(data188)){
-if(isLonger(data188, 64)){
-return refuse(validate20, instancePath+path83, 20);
+if(isString(data191)){
+if(isLonger(data191, 64)){
+return refuse(validate20, instancePath+path89, 20);
 }
 else {
-if(data188.length < 1){
-return refuse(validate20, instancePath+path83, 21);
+if(data191.length < 1){
+return refuse(validate20, instancePath+path89, 21);
 }
 }
 }
 else {
-return refuse(validate20, instancePath+path83, 1);
+return refuse(validate20, instancePath+path89, 1);
 }
 }
-var valid100 = _errs489 === errors;
+var valid101 = _errs494 === errors;
 }
 else {
-var valid100 = true;
+var valid101 = true;
 }
-if(valid100){
+if(valid101){
 if(data.at !== undefined){
-let data189 = data.at;
-const _errs491 = errors;
-if(!(isInteger(data189))){
-return refuse(validate20, instancePath+path91, 3);
+let data192 = data.at;
+const _errs496 = errors;
+if(!(isInteger(data192))){
+return refuse(validate20, instancePath+path97, 3);
 }
-if(errors === _errs491){
-if(isNumber(data189)){
-if(data189 > 9007199254740991 || isNaN(data189)){
-return refuse(validate20, instancePath+path91, 4);
-}
-else {
-if(data189 < 0 || isNaN(data189)){
-return refuse(validate20, instancePath+path91, 7);
-}
-}
-}
-}
-var valid100 = _errs491 === errors;
+if(errors === _errs496){
+if(isNumber(data192)){
+if(data192 > 9007199254740991 || isNaN(data192)){
+return refuse(validate20, instancePath+path97, 4);
 }
 else {
-var valid100 = true;
+if(data192 < 0 || isNaN(data192)){
+return refuse(validate20, instancePath+path97, 7);
 }
-if(valid100){
+}
+}
+}
+var valid101 = _errs496 === errors;
+}
+else {
+var valid101 = true;
+}
+if(valid101){
 if(data.bytes !== undefined){
-let data190 = data.bytes;
-const _errs493 = errors;
+let data193 = data.bytes;
+const _errs498 = errors;
 if(true){
-if(errors === _errs493){
-if(isString(data190)){
-if(!pattern14.test(data190)){
-return refuse(validate20, instancePath+path90, 26);
+if(errors === _errs498){
+if(isString(data193)){
+if(!pattern14.test(data193)){
+return refuse(validate20, instancePath+path96, 26);
 }
 else {
-if(isLonger(data190, 21848)){
-return refuse(validate20, instancePath+path90, 58);
+if(isLonger(data193, 21848)){
+return refuse(validate20, instancePath+path96, 59);
 }
 }
 }
 else {
-return refuse(validate20, instancePath+path90, 1);
+return refuse(validate20, instancePath+path96, 1);
 }
 }
 }
-var valid100 = _errs493 === errors;
+var valid101 = _errs498 === errors;
 }
 else {
-var valid100 = true;
+var valid101 = true;
 }
-if(valid100){
+if(valid101){
 if(data.last !== undefined){
-let data191 = data.last;
-const _errs495 = errors;
-if(typeof data191 !== "boolean"){
-return refuse(validate20, instancePath+path92, 28);
+let data194 = data.last;
+const _errs500 = errors;
+if(typeof data194 !== "boolean"){
+return refuse(validate20, instancePath+path98, 28);
 }
-if(true !== data191){
-return refuse(validate20, instancePath+path92, 2);
+if(true !== data194){
+return refuse(validate20, instancePath+path98, 2);
 }
-var valid100 = _errs495 === errors;
+var valid101 = _errs500 === errors;
 }
 else {
-var valid100 = true;
+var valid101 = true;
 }
 }
 }
@@ -4956,95 +5015,53 @@ props0 = true;
 }
 }
 else if(tag0 === "resize"){
-const _errs497 = errors;
+const _errs502 = errors;
 if(true){
 if(isTable(data)){
-let missing43;
-if((((data.type === undefined) && (missing43 = "type")) || ((data.command === undefined) && (missing43 = "command"))) || ((data.size === undefined) && (missing43 = "size"))){
-return refuse(validate20, instancePath, lacking(missing43));
+let missing42;
+if((((data.type === undefined) && (missing42 = "type")) || ((data.command === undefined) && (missing42 = "command"))) || ((data.size === undefined) && (missing42 = "size"))){
+return refuse(validate20, instancePath, lacking(missing42));
 }
 else {
-const _errs499 = errors;
-for(const key44 in data){
-if(!(((key44 === "type") || (key44 === "command")) || (key44 === "size"))){
+const _errs504 = errors;
+for(const key43 in data){
+if(!(((key43 === "type") || (key43 === "command")) || (key43 === "size"))){
 return refuse(validate20, instancePath, 0);
 break;
 }
 }
-if(_errs499 === errors){
+if(_errs504 === errors){
 if(data.type !== undefined){
-let data192 = data.type;
-const _errs500 = errors;
-if(!isString(data192)){
+let data195 = data.type;
+const _errs505 = errors;
+if(!isString(data195)){
 return refuse(validate20, instancePath+path0, 1);
 }
-if("resize" !== data192){
+if("resize" !== data195){
 return refuse(validate20, instancePath+path0, 2);
 }
-var valid102 = _errs500 === errors;
+var valid103 = _errs505 === errors;
 }
 else {
-var valid102 = true;
+var valid103 = true;
 }
-if(valid102){
+if(valid103){
 if(data.command !== undefined){
-let data193 = data.command;
-const _errs502 = errors;
-if(true){
-if(isString(data193)){
-if(isLonger(data193, 64)){
-return refuse(validate20, instancePath+path83, 20);
-}
-else {
-if(data193.length < 1){
-return refuse(validate20, instancePath+path83, 21);
-}
-}
-}
-else {
-return refuse(validate20, instancePath+path83, 1);
-}
-}
-var valid102 = _errs502 === errors;
-}
-else {
-var valid102 = true;
-}
-if(valid102){
-if(data.size !== undefined){
-let data194 = data.size;
-const _errs504 = errors;
-if(true){
-if(isTable(data194)){
-let missing44;
-if(((data194.columns === undefined) && (missing44 = "columns")) || ((data194.rows === undefined) && (missing44 = "rows"))){
-return refuse(validate20, instancePath+path93, lacking(missing44));
-}
-else {
-const _errs506 = errors;
-for(const key45 in data194){
-if(!((key45 === "columns") || (key45 === "rows"))){
-return refuse(validate20, instancePath+path93, 0);
-break;
-}
-}
-if(_errs506 === errors){
-if(data194.columns !== undefined){
-let data195 = data194.columns;
+let data196 = data.command;
 const _errs507 = errors;
-if(!(isInteger(data195))){
-return refuse(validate20, instancePath+path94, 3);
-}
-if(errors === _errs507){
-if(isNumber(data195)){
-if(data195 > 1000 || isNaN(data195)){
-return refuse(validate20, instancePath+path94, 54);
+if(true){
+if(isString(data196)){
+if(isLonger(data196, 64)){
+return refuse(validate20, instancePath+path89, 20);
 }
 else {
-if(data195 < 1 || isNaN(data195)){
-return refuse(validate20, instancePath+path94, 5);
+if(data196.length < 1){
+return refuse(validate20, instancePath+path89, 21);
 }
 }
+}
+else {
+return refuse(validate20, instancePath+path89, 1);
 }
 }
 var valid103 = _errs507 === errors;
@@ -5053,41 +5070,83 @@ else {
 var valid103 = true;
 }
 if(valid103){
-if(data194.rows !== undefined){
-let data196 = data194.rows;
+if(data.size !== undefined){
+let data197 = data.size;
 const _errs509 = errors;
-if(!(isInteger(data196))){
-return refuse(validate20, instancePath+path95, 3);
-}
-if(errors === _errs509){
-if(isNumber(data196)){
-if(data196 > 1000 || isNaN(data196)){
-return refuse(validate20, instancePath+path95, 54);
+if(true){
+if(isTable(data197)){
+let missing43;
+if(((data197.columns === undefined) && (missing43 = "columns")) || ((data197.rows === undefined) && (missing43 = "rows"))){
+return refuse(validate20, instancePath+path99, lacking(missing43));
 }
 else {
-if(data196 < 1 || isNaN(data196)){
-return refuse(validate20, instancePath+path95, 5);
+const _errs511 = errors;
+for(const key44 in data197){
+if(!((key44 === "columns") || (key44 === "rows"))){
+return refuse(validate20, instancePath+path99, 0);
+break;
 }
 }
+if(_errs511 === errors){
+if(data197.columns !== undefined){
+let data198 = data197.columns;
+const _errs512 = errors;
+if(!(isInteger(data198))){
+return refuse(validate20, instancePath+path100, 3);
+}
+if(errors === _errs512){
+if(isNumber(data198)){
+if(data198 > 1000 || isNaN(data198)){
+return refuse(validate20, instancePath+path100, 55);
+}
+else {
+if(data198 < 1 || isNaN(data198)){
+return refuse(validate20, instancePath+path100, 5);
+}
+}
+}
+}
+var valid104 = _errs512 === errors;
+}
+else {
+var valid104 = true;
+}
+if(valid104){
+if(data197.rows !== undefined){
+let data199 = data197.rows;
+const _errs514 = errors;
+if(!(isInteger(data199))){
+return refuse(validate20, instancePath+path101, 3);
+}
+if(errors === _errs514){
+if(isNumber(data199)){
+if(data199 > 1000 || isNaN(data199)){
+return refuse(validate20, instancePath+path101, 55);
+}
+else {
+if(data199 < 1 || isNaN(data199)){
+return refuse(validate20, instancePath+path101, 5);
+}
+}
+}
+}
+var valid104 = _errs514 === errors;
+}
+else {
+var valid104 = true;
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+path99, 18);
 }
 }
 var valid103 = _errs509 === errors;
 }
 else {
 var valid103 = true;
-}
-}
-}
-}
-}
-else {
-return refuse(validate20, instancePath+path93, 18);
-}
-}
-var valid102 = _errs504 === errors;
-}
-else {
-var valid102 = true;
 }
 }
 }
@@ -5103,59 +5162,59 @@ props0 = true;
 }
 }
 else if(tag0 === "hangUp"){
-const _errs511 = errors;
+const _errs516 = errors;
 if(true){
 if(isTable(data)){
-let missing45;
-if(((data.type === undefined) && (missing45 = "type")) || ((data.command === undefined) && (missing45 = "command"))){
-return refuse(validate20, instancePath, lacking(missing45));
+let missing44;
+if(((data.type === undefined) && (missing44 = "type")) || ((data.command === undefined) && (missing44 = "command"))){
+return refuse(validate20, instancePath, lacking(missing44));
 }
 else {
-const _errs513 = errors;
-for(const key46 in data){
-if(!((key46 === "type") || (key46 === "command"))){
+const _errs518 = errors;
+for(const key45 in data){
+if(!((key45 === "type") || (key45 === "command"))){
 return refuse(validate20, instancePath, 0);
 break;
 }
 }
-if(_errs513 === errors){
+if(_errs518 === errors){
 if(data.type !== undefined){
-let data197 = data.type;
-const _errs514 = errors;
-if(!isString(data197)){
+let data200 = data.type;
+const _errs519 = errors;
+if(!isString(data200)){
 return refuse(validate20, instancePath+path0, 1);
 }
-if("hangUp" !== data197){
+if("hangUp" !== data200){
 return refuse(validate20, instancePath+path0, 2);
 }
-var valid105 = _errs514 === errors;
+var valid106 = _errs519 === errors;
 }
 else {
-var valid105 = true;
+var valid106 = true;
 }
-if(valid105){
+if(valid106){
 if(data.command !== undefined){
-let data198 = data.command;
-const _errs516 = errors;
+let data201 = data.command;
+const _errs521 = errors;
 if(true){
-if(isString(data198)){
-if(isLonger(data198, 64)){
-return refuse(validate20, instancePath+path83, 20);
+if(isString(data201)){
+if(isLonger(data201, 64)){
+return refuse(validate20, instancePath+path89, 20);
 }
 else {
-if(data198.length < 1){
-return refuse(validate20, instancePath+path83, 21);
+if(data201.length < 1){
+return refuse(validate20, instancePath+path89, 21);
 }
 }
 }
 else {
-return refuse(validate20, instancePath+path83, 1);
+return refuse(validate20, instancePath+path89, 1);
 }
 }
-var valid105 = _errs516 === errors;
+var valid106 = _errs521 === errors;
 }
 else {
-var valid105 = true;
+var valid106 = true;
 }
 }
 }
@@ -5170,47 +5229,47 @@ props0 = true;
 }
 }
 else if(tag0 === "exchange"){
-const _errs518 = errors;
+const _errs523 = errors;
 if(true){
 if(isTable(data)){
-let missing46;
-if((((((data.type === undefined) && (missing46 = "type")) || ((data.id === undefined) && (missing46 = "id"))) || ((data.worker === undefined) && (missing46 = "worker"))) || ((data.body === undefined) && (missing46 = "body"))) || ((data.start === undefined) && (missing46 = "start"))){
-return refuse(validate20, instancePath, lacking(missing46));
+let missing45;
+if((((((data.type === undefined) && (missing45 = "type")) || ((data.id === undefined) && (missing45 = "id"))) || ((data.worker === undefined) && (missing45 = "worker"))) || ((data.body === undefined) && (missing45 = "body"))) || ((data.start === undefined) && (missing45 = "start"))){
+return refuse(validate20, instancePath, lacking(missing45));
 }
 else {
-const _errs520 = errors;
-for(const key47 in data){
-if(!(((((key47 === "type") || (key47 === "id")) || (key47 === "worker")) || (key47 === "body")) || (key47 === "start"))){
+const _errs525 = errors;
+for(const key46 in data){
+if(!(((((key46 === "type") || (key46 === "id")) || (key46 === "worker")) || (key46 === "body")) || (key46 === "start"))){
 return refuse(validate20, instancePath, 0);
 break;
 }
 }
-if(_errs520 === errors){
+if(_errs525 === errors){
 if(data.type !== undefined){
-let data199 = data.type;
-const _errs521 = errors;
-if(!isString(data199)){
+let data202 = data.type;
+const _errs526 = errors;
+if(!isString(data202)){
 return refuse(validate20, instancePath+path0, 1);
 }
-if("exchange" !== data199){
+if("exchange" !== data202){
 return refuse(validate20, instancePath+path0, 2);
 }
-var valid107 = _errs521 === errors;
+var valid108 = _errs526 === errors;
 }
 else {
-var valid107 = true;
+var valid108 = true;
 }
-if(valid107){
+if(valid108){
 if(data.id !== undefined){
-let data200 = data.id;
-const _errs523 = errors;
+let data203 = data.id;
+const _errs528 = errors;
 if(true){
-if(isString(data200)){
-if(isLonger(data200, 64)){
+if(isString(data203)){
+if(isLonger(data203, 64)){
 return refuse(validate20, instancePath+path17, 20);
 }
 else {
-if(data200.length < 1){
+if(data203.length < 1){
 return refuse(validate20, instancePath+path17, 21);
 }
 }
@@ -5219,51 +5278,51 @@ else {
 return refuse(validate20, instancePath+path17, 1);
 }
 }
-var valid107 = _errs523 === errors;
+var valid108 = _errs528 === errors;
 }
 else {
-var valid107 = true;
+var valid108 = true;
 }
-if(valid107){
+if(valid108){
 if(data.worker !== undefined){
-let data201 = data.worker;
-const _errs525 = errors;
+let data204 = data.worker;
+const _errs530 = errors;
 if(true){
-if(isString(data201)){
-if(!pattern35.test(data201)){
-return refuse(validate20, instancePath+path96, 59);
+if(isString(data204)){
+if(!pattern34.test(data204)){
+return refuse(validate20, instancePath+path102, 60);
 }
 }
 else {
-return refuse(validate20, instancePath+path96, 1);
+return refuse(validate20, instancePath+path102, 1);
 }
 }
-var valid107 = _errs525 === errors;
+var valid108 = _errs530 === errors;
 }
 else {
-var valid107 = true;
+var valid108 = true;
 }
-if(valid107){
+if(valid108){
 if(data.body !== undefined){
-const _errs527 = errors;
+const _errs532 = errors;
 if(typeof data.body !== "string"){
 return refuse(validate20, instancePath+"/body", 1);
 }
-var valid107 = _errs527 === errors;
+var valid108 = _errs532 === errors;
 }
 else {
-var valid107 = true;
+var valid108 = true;
 }
-if(valid107){
+if(valid108){
 if(data.start !== undefined){
-const _errs529 = errors;
+const _errs534 = errors;
 if(typeof data.start !== "boolean"){
-return refuse(validate20, instancePath+path51, 28);
+return refuse(validate20, instancePath+path103, 28);
 }
-var valid107 = _errs529 === errors;
+var valid108 = _errs534 === errors;
 }
 else {
-var valid107 = true;
+var valid108 = true;
 }
 }
 }
@@ -5281,28 +5340,28 @@ props0 = true;
 }
 }
 else if(tag0 === "gather"){
-const _errs531 = errors;
+const _errs536 = errors;
 if(true){
 if(isTable(data)){
-let missing47;
-if((data.type === undefined) && (missing47 = "type")){
-return refuse(validate20, instancePath, lacking(missing47));
+let missing46;
+if((data.type === undefined) && (missing46 = "type")){
+return refuse(validate20, instancePath, lacking(missing46));
 }
 else {
-const _errs533 = errors;
-for(const key48 in data){
-if(!(key48 === "type")){
+const _errs538 = errors;
+for(const key47 in data){
+if(!(key47 === "type")){
 return refuse(validate20, instancePath, 0);
 break;
 }
 }
-if(_errs533 === errors){
+if(_errs538 === errors){
 if(data.type !== undefined){
-let data204 = data.type;
-if(!isString(data204)){
+let data207 = data.type;
+if(!isString(data207)){
 return refuse(validate20, instancePath+path0, 1);
 }
-if("gather" !== data204){
+if("gather" !== data207){
 return refuse(validate20, instancePath+path0, 2);
 }
 }
@@ -5318,98 +5377,98 @@ props0 = true;
 }
 }
 else if(tag0 === "outputHeld"){
-const _errs536 = errors;
+const _errs541 = errors;
 if(true){
 if(isTable(data)){
-let missing48;
-if(((((data.type === undefined) && (missing48 = "type")) || ((data.of === undefined) && (missing48 = "of"))) || ((data.stream === undefined) && (missing48 = "stream"))) || ((data.bytes === undefined) && (missing48 = "bytes"))){
-return refuse(validate20, instancePath, lacking(missing48));
+let missing47;
+if(((((data.type === undefined) && (missing47 = "type")) || ((data.of === undefined) && (missing47 = "of"))) || ((data.stream === undefined) && (missing47 = "stream"))) || ((data.bytes === undefined) && (missing47 = "bytes"))){
+return refuse(validate20, instancePath, lacking(missing47));
 }
 else {
-const _errs538 = errors;
-for(const key49 in data){
-if(!((((key49 === "type") || (key49 === "of")) || (key49 === "stream")) || (key49 === "bytes"))){
+const _errs543 = errors;
+for(const key48 in data){
+if(!((((key48 === "type") || (key48 === "of")) || (key48 === "stream")) || (key48 === "bytes"))){
 return refuse(validate20, instancePath, 0);
 break;
 }
 }
-if(_errs538 === errors){
+if(_errs543 === errors){
 if(data.type !== undefined){
-let data205 = data.type;
-const _errs539 = errors;
-if(!isString(data205)){
+let data208 = data.type;
+const _errs544 = errors;
+if(!isString(data208)){
 return refuse(validate20, instancePath+path0, 1);
 }
-if("outputHeld" !== data205){
+if("outputHeld" !== data208){
 return refuse(validate20, instancePath+path0, 2);
 }
-var valid111 = _errs539 === errors;
+var valid112 = _errs544 === errors;
 }
 else {
-var valid111 = true;
+var valid112 = true;
 }
-if(valid111){
+if(valid112){
 if(data.of !== undefined){
-let data206 = data.of;
-const _errs541 = errors;
+let data209 = data.of;
+const _errs546 = errors;
 if(true){
-if(isString(data206)){
-if(isLonger(data206, 400)){
-return refuse(validate20, instancePath+path97, 60);
+if(isString(data209)){
+if(isLonger(data209, 400)){
+return refuse(validate20, instancePath+path104, 61);
 }
 else {
-if(data206.length < 1){
-return refuse(validate20, instancePath+path97, 21);
+if(data209.length < 1){
+return refuse(validate20, instancePath+path104, 21);
 }
 }
 }
 else {
-return refuse(validate20, instancePath+path97, 1);
+return refuse(validate20, instancePath+path104, 1);
 }
 }
-var valid111 = _errs541 === errors;
+var valid112 = _errs546 === errors;
 }
 else {
-var valid111 = true;
+var valid112 = true;
 }
-if(valid111){
+if(valid112){
 if(data.stream !== undefined){
-let data207 = data.stream;
-const _errs543 = errors;
-if(!isString(data207)){
-return refuse(validate20, instancePath+path89, 1);
+let data210 = data.stream;
+const _errs548 = errors;
+if(!isString(data210)){
+return refuse(validate20, instancePath+path95, 1);
 }
-if(!(((data207 === "stdout") || (data207 === "stderr")) || (data207 === "terminal"))){
-return refuse(validate20, instancePath+path89, 49);
+if(!(((data210 === "stdout") || (data210 === "stderr")) || (data210 === "terminal"))){
+return refuse(validate20, instancePath+path95, 50);
 }
-var valid111 = _errs543 === errors;
+var valid112 = _errs548 === errors;
 }
 else {
-var valid111 = true;
+var valid112 = true;
 }
-if(valid111){
+if(valid112){
 if(data.bytes !== undefined){
-let data208 = data.bytes;
-const _errs545 = errors;
-if(!(isInteger(data208))){
-return refuse(validate20, instancePath+path90, 3);
+let data211 = data.bytes;
+const _errs550 = errors;
+if(!(isInteger(data211))){
+return refuse(validate20, instancePath+path96, 3);
 }
-if(errors === _errs545){
-if(isNumber(data208)){
-if(data208 > 9007199254740991 || isNaN(data208)){
-return refuse(validate20, instancePath+path90, 4);
-}
-else {
-if(data208 < 0 || isNaN(data208)){
-return refuse(validate20, instancePath+path90, 7);
-}
-}
-}
-}
-var valid111 = _errs545 === errors;
+if(errors === _errs550){
+if(isNumber(data211)){
+if(data211 > 9007199254740991 || isNaN(data211)){
+return refuse(validate20, instancePath+path96, 4);
 }
 else {
-var valid111 = true;
+if(data211 < 0 || isNaN(data211)){
+return refuse(validate20, instancePath+path96, 7);
+}
+}
+}
+}
+var valid112 = _errs550 === errors;
+}
+else {
+var valid112 = true;
 }
 }
 }
@@ -5426,54 +5485,54 @@ props0 = true;
 }
 }
 else if(tag0 === "certificate"){
-const _errs547 = errors;
+const _errs552 = errors;
 if(true){
 if(isTable(data)){
-let missing49;
-if(((data.type === undefined) && (missing49 = "type")) || ((data.certificate === undefined) && (missing49 = "certificate"))){
-return refuse(validate20, instancePath, lacking(missing49));
+let missing48;
+if(((data.type === undefined) && (missing48 = "type")) || ((data.certificate === undefined) && (missing48 = "certificate"))){
+return refuse(validate20, instancePath, lacking(missing48));
 }
 else {
-const _errs549 = errors;
-for(const key50 in data){
-if(!((key50 === "type") || (key50 === "certificate"))){
+const _errs554 = errors;
+for(const key49 in data){
+if(!((key49 === "type") || (key49 === "certificate"))){
 return refuse(validate20, instancePath, 0);
 break;
 }
 }
-if(_errs549 === errors){
+if(_errs554 === errors){
 if(data.type !== undefined){
-let data209 = data.type;
-const _errs550 = errors;
-if(!isString(data209)){
+let data212 = data.type;
+const _errs555 = errors;
+if(!isString(data212)){
 return refuse(validate20, instancePath+path0, 1);
 }
-if("certificate" !== data209){
+if("certificate" !== data212){
 return refuse(validate20, instancePath+path0, 2);
 }
-var valid113 = _errs550 === errors;
+var valid114 = _errs555 === errors;
 }
 else {
-var valid113 = true;
+var valid114 = true;
 }
-if(valid113){
+if(valid114){
 if(data.certificate !== undefined){
-let data210 = data.certificate;
-const _errs552 = errors;
+let data213 = data.certificate;
+const _errs557 = errors;
 if(true){
-if(isString(data210)){
-if(isLonger(data210, 8192)){
-return refuse(validate20, instancePath+path98, 61);
+if(isString(data213)){
+if(isLonger(data213, 8192)){
+return refuse(validate20, instancePath+path105, 62);
 }
 }
 else {
-return refuse(validate20, instancePath+path98, 1);
+return refuse(validate20, instancePath+path105, 1);
 }
 }
-var valid113 = _errs552 === errors;
+var valid114 = _errs557 === errors;
 }
 else {
-var valid113 = true;
+var valid114 = true;
 }
 }
 }
@@ -5488,92 +5547,92 @@ props0 = true;
 }
 }
 else if(tag0 === "packs"){
-const _errs554 = errors;
+const _errs559 = errors;
 if(true){
 if(isTable(data)){
-let missing50;
-if(((((data.type === undefined) && (missing50 = "type")) || ((data.admitted === undefined) && (missing50 = "admitted"))) || ((data.signature === undefined) && (missing50 = "signature"))) || ((data.certificate === undefined) && (missing50 = "certificate"))){
-return refuse(validate20, instancePath, lacking(missing50));
+let missing49;
+if(((((data.type === undefined) && (missing49 = "type")) || ((data.admitted === undefined) && (missing49 = "admitted"))) || ((data.signature === undefined) && (missing49 = "signature"))) || ((data.certificate === undefined) && (missing49 = "certificate"))){
+return refuse(validate20, instancePath, lacking(missing49));
 }
 else {
-const _errs556 = errors;
-for(const key51 in data){
-if(!((((key51 === "type") || (key51 === "admitted")) || (key51 === "signature")) || (key51 === "certificate"))){
+const _errs561 = errors;
+for(const key50 in data){
+if(!((((key50 === "type") || (key50 === "admitted")) || (key50 === "signature")) || (key50 === "certificate"))){
 return refuse(validate20, instancePath, 0);
 break;
 }
 }
-if(_errs556 === errors){
+if(_errs561 === errors){
 if(data.type !== undefined){
-let data211 = data.type;
-const _errs557 = errors;
-if(!isString(data211)){
+let data214 = data.type;
+const _errs562 = errors;
+if(!isString(data214)){
 return refuse(validate20, instancePath+path0, 1);
 }
-if("packs" !== data211){
+if("packs" !== data214){
 return refuse(validate20, instancePath+path0, 2);
 }
-var valid115 = _errs557 === errors;
+var valid116 = _errs562 === errors;
 }
 else {
-var valid115 = true;
+var valid116 = true;
 }
-if(valid115){
+if(valid116){
 if(data.admitted !== undefined){
-let data212 = data.admitted;
-const _errs559 = errors;
+let data215 = data.admitted;
+const _errs564 = errors;
 if(true){
-if(isString(data212)){
-if(isLonger(data212, 32768)){
-return refuse(validate20, instancePath+path99, 19);
+if(isString(data215)){
+if(isLonger(data215, 32768)){
+return refuse(validate20, instancePath+path106, 19);
 }
 }
 else {
-return refuse(validate20, instancePath+path99, 1);
+return refuse(validate20, instancePath+path106, 1);
 }
 }
-var valid115 = _errs559 === errors;
+var valid116 = _errs564 === errors;
 }
 else {
-var valid115 = true;
+var valid116 = true;
 }
-if(valid115){
+if(valid116){
 if(data.signature !== undefined){
-let data213 = data.signature;
-const _errs561 = errors;
+let data216 = data.signature;
+const _errs566 = errors;
 if(true){
-if(isString(data213)){
-if(isLonger(data213, 256)){
-return refuse(validate20, instancePath+path100, 50);
+if(isString(data216)){
+if(isLonger(data216, 256)){
+return refuse(validate20, instancePath+path107, 51);
 }
 }
 else {
-return refuse(validate20, instancePath+path100, 1);
+return refuse(validate20, instancePath+path107, 1);
 }
 }
-var valid115 = _errs561 === errors;
+var valid116 = _errs566 === errors;
 }
 else {
-var valid115 = true;
+var valid116 = true;
 }
-if(valid115){
+if(valid116){
 if(data.certificate !== undefined){
-let data214 = data.certificate;
-const _errs563 = errors;
+let data217 = data.certificate;
+const _errs568 = errors;
 if(true){
-if(isString(data214)){
-if(isLonger(data214, 8192)){
-return refuse(validate20, instancePath+path98, 61);
+if(isString(data217)){
+if(isLonger(data217, 8192)){
+return refuse(validate20, instancePath+path105, 62);
 }
 }
 else {
-return refuse(validate20, instancePath+path98, 1);
+return refuse(validate20, instancePath+path105, 1);
 }
 }
-var valid115 = _errs563 === errors;
+var valid116 = _errs568 === errors;
 }
 else {
-var valid115 = true;
+var valid116 = true;
 }
 }
 }
@@ -5590,68 +5649,68 @@ props0 = true;
 }
 }
 else if(tag0 === "addresses"){
-const _errs565 = errors;
+const _errs570 = errors;
 if(true){
 if(isTable(data)){
-let missing51;
-if((((data.type === undefined) && (missing51 = "type")) || ((data.addresses === undefined) && (missing51 = "addresses"))) || ((data.standbys === undefined) && (missing51 = "standbys"))){
-return refuse(validate20, instancePath, lacking(missing51));
+let missing50;
+if((((data.type === undefined) && (missing50 = "type")) || ((data.addresses === undefined) && (missing50 = "addresses"))) || ((data.standbys === undefined) && (missing50 = "standbys"))){
+return refuse(validate20, instancePath, lacking(missing50));
 }
 else {
-const _errs567 = errors;
-for(const key52 in data){
-if(!(((key52 === "type") || (key52 === "addresses")) || (key52 === "standbys"))){
+const _errs572 = errors;
+for(const key51 in data){
+if(!(((key51 === "type") || (key51 === "addresses")) || (key51 === "standbys"))){
 return refuse(validate20, instancePath, 0);
 break;
 }
 }
-if(_errs567 === errors){
+if(_errs572 === errors){
 if(data.type !== undefined){
-let data215 = data.type;
-const _errs568 = errors;
-if(!isString(data215)){
+let data218 = data.type;
+const _errs573 = errors;
+if(!isString(data218)){
 return refuse(validate20, instancePath+path0, 1);
 }
-if("addresses" !== data215){
+if("addresses" !== data218){
 return refuse(validate20, instancePath+path0, 2);
 }
-var valid117 = _errs568 === errors;
-}
-else {
-var valid117 = true;
-}
-if(valid117){
-if(data.addresses !== undefined){
-let data216 = data.addresses;
-const _errs570 = errors;
-if(true){
-if(isArray(data216)){
-if(data216.length > 8){
-return refuse(validate20, instancePath+path9, 11);
+var valid118 = _errs573 === errors;
 }
 else {
 var valid118 = true;
-const len26 = data216.length;
-for(let i26=0; i26<len26; i26++){
-let data217 = data216[i26];
-const _errs572 = errors;
+}
+if(valid118){
+if(data.addresses !== undefined){
+let data219 = data.addresses;
+const _errs575 = errors;
 if(true){
-if(isString(data217)){
-if(!pattern9.test(data217)){
-return refuse(validate20, instancePath+path10 + i26, 12);
+if(isArray(data219)){
+if(data219.length > 8){
+return refuse(validate20, instancePath+path9, 11);
 }
 else {
-if(isLonger(data217, 300)){
-return refuse(validate20, instancePath+path10 + i26, 13);
+var valid119 = true;
+const len28 = data219.length;
+for(let i28=0; i28<len28; i28++){
+let data220 = data219[i28];
+const _errs577 = errors;
+if(true){
+if(isString(data220)){
+if(!pattern9.test(data220)){
+return refuse(validate20, instancePath+path10 + i28, 12);
+}
+else {
+if(isLonger(data220, 300)){
+return refuse(validate20, instancePath+path10 + i28, 13);
 }
 }
 }
 else {
-return refuse(validate20, instancePath+path10 + i26, 1);
+return refuse(validate20, instancePath+path10 + i28, 1);
 }
 }
-var valid118 = _errs572 === errors;
-if(!valid118){
+var valid119 = _errs577 === errors;
+if(!valid119){
 break;
 }
 }
@@ -5661,43 +5720,43 @@ else {
 return refuse(validate20, instancePath+path9, 14);
 }
 }
-var valid117 = _errs570 === errors;
+var valid118 = _errs575 === errors;
 }
 else {
-var valid117 = true;
+var valid118 = true;
 }
-if(valid117){
+if(valid118){
 if(data.standbys !== undefined){
-let data218 = data.standbys;
-const _errs574 = errors;
+let data221 = data.standbys;
+const _errs579 = errors;
 if(true){
-if(isArray(data218)){
-if(data218.length > 8){
+if(isArray(data221)){
+if(data221.length > 8){
 return refuse(validate20, instancePath+path11, 11);
 }
 else {
-var valid119 = true;
-const len27 = data218.length;
-for(let i27=0; i27<len27; i27++){
-let data219 = data218[i27];
-const _errs576 = errors;
+var valid120 = true;
+const len29 = data221.length;
+for(let i29=0; i29<len29; i29++){
+let data222 = data221[i29];
+const _errs581 = errors;
 if(true){
-if(isString(data219)){
-if(!pattern9.test(data219)){
-return refuse(validate20, instancePath+path12 + i27, 12);
+if(isString(data222)){
+if(!pattern9.test(data222)){
+return refuse(validate20, instancePath+path12 + i29, 12);
 }
 else {
-if(isLonger(data219, 300)){
-return refuse(validate20, instancePath+path12 + i27, 13);
+if(isLonger(data222, 300)){
+return refuse(validate20, instancePath+path12 + i29, 13);
 }
 }
 }
 else {
-return refuse(validate20, instancePath+path12 + i27, 1);
+return refuse(validate20, instancePath+path12 + i29, 1);
 }
 }
-var valid119 = _errs576 === errors;
-if(!valid119){
+var valid120 = _errs581 === errors;
+if(!valid120){
 break;
 }
 }
@@ -5707,10 +5766,10 @@ else {
 return refuse(validate20, instancePath+path11, 14);
 }
 }
-var valid117 = _errs574 === errors;
+var valid118 = _errs579 === errors;
 }
 else {
-var valid117 = true;
+var valid118 = true;
 }
 }
 }
@@ -5726,28 +5785,28 @@ props0 = true;
 }
 }
 else if(tag0 === "restart"){
-const _errs578 = errors;
+const _errs583 = errors;
 if(true){
 if(isTable(data)){
-let missing52;
-if((data.type === undefined) && (missing52 = "type")){
-return refuse(validate20, instancePath, lacking(missing52));
+let missing51;
+if((data.type === undefined) && (missing51 = "type")){
+return refuse(validate20, instancePath, lacking(missing51));
 }
 else {
-const _errs580 = errors;
-for(const key53 in data){
-if(!(key53 === "type")){
+const _errs585 = errors;
+for(const key52 in data){
+if(!(key52 === "type")){
 return refuse(validate20, instancePath, 0);
 break;
 }
 }
-if(_errs580 === errors){
+if(_errs585 === errors){
 if(data.type !== undefined){
-let data220 = data.type;
-if(!isString(data220)){
+let data223 = data.type;
+if(!isString(data223)){
 return refuse(validate20, instancePath+path0, 1);
 }
-if("restart" !== data220){
+if("restart" !== data223){
 return refuse(validate20, instancePath+path0, 2);
 }
 }
@@ -5763,59 +5822,59 @@ props0 = true;
 }
 }
 else if(tag0 === "goAway"){
-const _errs583 = errors;
+const _errs588 = errors;
 if(true){
 if(isTable(data)){
-let missing53;
-if(((data.type === undefined) && (missing53 = "type")) || ((data.spreadMs === undefined) && (missing53 = "spreadMs"))){
-return refuse(validate20, instancePath, lacking(missing53));
+let missing52;
+if(((data.type === undefined) && (missing52 = "type")) || ((data.spreadMs === undefined) && (missing52 = "spreadMs"))){
+return refuse(validate20, instancePath, lacking(missing52));
 }
 else {
-const _errs585 = errors;
-for(const key54 in data){
-if(!((key54 === "type") || (key54 === "spreadMs"))){
+const _errs590 = errors;
+for(const key53 in data){
+if(!((key53 === "type") || (key53 === "spreadMs"))){
 return refuse(validate20, instancePath, 0);
 break;
 }
 }
-if(_errs585 === errors){
+if(_errs590 === errors){
 if(data.type !== undefined){
-let data221 = data.type;
-const _errs586 = errors;
-if(!isString(data221)){
+let data224 = data.type;
+const _errs591 = errors;
+if(!isString(data224)){
 return refuse(validate20, instancePath+path0, 1);
 }
-if("goAway" !== data221){
+if("goAway" !== data224){
 return refuse(validate20, instancePath+path0, 2);
 }
-var valid123 = _errs586 === errors;
+var valid124 = _errs591 === errors;
 }
 else {
-var valid123 = true;
+var valid124 = true;
 }
-if(valid123){
+if(valid124){
 if(data.spreadMs !== undefined){
-let data222 = data.spreadMs;
-const _errs588 = errors;
-if(!(isInteger(data222))){
+let data225 = data.spreadMs;
+const _errs593 = errors;
+if(!(isInteger(data225))){
 return refuse(validate20, instancePath+path14, 3);
 }
-if(errors === _errs588){
-if(isNumber(data222)){
-if(data222 > 600000 || isNaN(data222)){
+if(errors === _errs593){
+if(isNumber(data225)){
+if(data225 > 600000 || isNaN(data225)){
 return refuse(validate20, instancePath+path14, 15);
 }
 else {
-if(data222 < 0 || isNaN(data222)){
+if(data225 < 0 || isNaN(data225)){
 return refuse(validate20, instancePath+path14, 7);
 }
 }
 }
 }
-var valid123 = _errs588 === errors;
+var valid124 = _errs593 === errors;
 }
 else {
-var valid123 = true;
+var valid124 = true;
 }
 }
 }
@@ -5830,11 +5889,11 @@ props0 = true;
 }
 }
 else {
-return refuse(validate20, instancePath, 62);
+return refuse(validate20, instancePath, 63);
 }
 }
 else {
-return refuse(validate20, instancePath, 63);
+return refuse(validate20, instancePath, 64);
 }
 }
 else {
@@ -5847,8 +5906,8 @@ return errors === 0;
 
 export const catalog = validate21;
 const schema32 = {"properties":{"resources":{"items":{"properties":{"kind":0,"key":0,"params":0,"remove":0,"parallel":0,"onlyIf":0,"guardWrites":0,"pack":0,"paths":0,"source":0}}}}};
-const pattern40 = new RegExp("^[0-9a-z-]{4,40}$", "u");
-const pattern41 = new RegExp("^([a-z][a-z0-9-]{0,62}\\.)?[a-z][a-zA-Z0-9]{0,40}$", "u");
+const pattern39 = new RegExp("^[0-9a-z-]{4,40}$", "u");
+const pattern40 = new RegExp("^([a-z][a-z0-9-]{0,62}\\.)?[a-z][a-zA-Z0-9]{0,40}$", "u");
 const schema33 = {};
 const wrapper0 = {validate: validate22};
 
@@ -5923,7 +5982,7 @@ errors++;
 }
 var valid2 = _errs14 === errors;
 if(!valid2){
-vErrors = noted(vErrors, instancePath, 64);
+vErrors = noted(vErrors, instancePath, 65);
 errors++;
 break;
 }
@@ -5996,10 +6055,10 @@ if(data.schema !== undefined){
 let data0 = data.schema;
 const _errs2 = errors;
 if(!isString(data0)){
-return refuse(validate21, instancePath+path101, 1);
+return refuse(validate21, instancePath+path108, 1);
 }
 if("rolecall/catalog/1" !== data0){
-return refuse(validate21, instancePath+path101, 2);
+return refuse(validate21, instancePath+path108, 2);
 }
 var valid0 = _errs2 === errors;
 }
@@ -6032,7 +6091,7 @@ const _errs6 = errors;
 if(true){
 if(isArray(data2)){
 if(data2.length > 8){
-return refuse(validate21, instancePath+path102, 11);
+return refuse(validate21, instancePath+path109, 11);
 }
 else {
 var valid1 = true;
@@ -6043,11 +6102,11 @@ const _errs8 = errors;
 if(true){
 if(isString(data3)){
 if(!pattern11.test(data3)){
-return refuse(validate21, instancePath+path103 + i0, 22);
+return refuse(validate21, instancePath+path110 + i0, 22);
 }
 }
 else {
-return refuse(validate21, instancePath+path103 + i0, 1);
+return refuse(validate21, instancePath+path110 + i0, 1);
 }
 }
 var valid1 = _errs8 === errors;
@@ -6058,7 +6117,7 @@ break;
 }
 }
 else {
-return refuse(validate21, instancePath+path102, 14);
+return refuse(validate21, instancePath+path109, 14);
 }
 }
 var valid0 = _errs6 === errors;
@@ -6075,13 +6134,13 @@ let valid2 = false;
 const _errs12 = errors;
 if(true){
 if(isString(data4)){
-if(!pattern40.test(data4)){
-vErrors = noted(vErrors, instancePath+path104, 65);
+if(!pattern39.test(data4)){
+vErrors = noted(vErrors, instancePath+path111, 66);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path104, 1);
+vErrors = noted(vErrors, instancePath+path111, 1);
 errors++;
 }
 }
@@ -6089,13 +6148,13 @@ var _valid0 = _errs12 === errors;
 valid2 = valid2 || _valid0;
 const _errs14 = errors;
 if(data4 !== null){
-vErrors = noted(vErrors, instancePath+path104, 9);
+vErrors = noted(vErrors, instancePath+path111, 9);
 errors++;
 }
 var _valid0 = _errs14 === errors;
 valid2 = valid2 || _valid0;
 if(!valid2){
-vErrors = noted(vErrors, instancePath+path104, 10);
+vErrors = noted(vErrors, instancePath+path111, 10);
 errors++;
 validate21.errors = vErrors;
 return false;
@@ -6123,7 +6182,7 @@ const _errs16 = errors;
 if(true){
 if(isArray(data5)){
 if(data5.length > 20000){
-return refuse(validate21, instancePath+path105, 66);
+return refuse(validate21, instancePath+path112, 67);
 }
 else {
 var valid3 = true;
@@ -6135,13 +6194,13 @@ if(true){
 if(isTable(data6)){
 let missing1;
 if(((((data6.kind === undefined) && (missing1 = "kind")) || ((data6.key === undefined) && (missing1 = "key"))) || ((data6.params === undefined) && (missing1 = "params"))) || ((data6.source === undefined) && (missing1 = "source"))){
-return refuse(validate21, instancePath+path106 + i1, lacking(missing1));
+return refuse(validate21, instancePath+path113 + i1, lacking(missing1));
 }
 else {
 const _errs20 = errors;
 for(const key1 in data6){
 if(!(func1.call(schema32.properties.resources.items.properties, key1))){
-return refuse(validate21, instancePath+path106 + i1, 0);
+return refuse(validate21, instancePath+path113 + i1, 0);
 break;
 }
 }
@@ -6151,12 +6210,12 @@ let data7 = data6.kind;
 const _errs21 = errors;
 if(true){
 if(isString(data7)){
-if(!pattern41.test(data7)){
-return refuse(validate21, instancePath+path106 + i1+path107, 67);
+if(!pattern40.test(data7)){
+return refuse(validate21, instancePath+path113 + i1+path114, 68);
 }
 }
 else {
-return refuse(validate21, instancePath+path106 + i1+path107, 1);
+return refuse(validate21, instancePath+path113 + i1+path114, 1);
 }
 }
 var valid4 = _errs21 === errors;
@@ -6171,16 +6230,16 @@ const _errs23 = errors;
 if(true){
 if(isString(data8)){
 if(isLonger(data8, 4096)){
-return refuse(validate21, instancePath+path106 + i1+path108, 34);
+return refuse(validate21, instancePath+path113 + i1+path115, 34);
 }
 else {
 if(data8.length < 1){
-return refuse(validate21, instancePath+path106 + i1+path108, 21);
+return refuse(validate21, instancePath+path113 + i1+path115, 21);
 }
 }
 }
 else {
-return refuse(validate21, instancePath+path106 + i1+path108, 1);
+return refuse(validate21, instancePath+path113 + i1+path115, 1);
 }
 }
 var valid4 = _errs23 === errors;
@@ -6199,18 +6258,18 @@ const _errs27 = errors;
 if(true){
 if(isString(key2)){
 if(isLonger(key2, 4096)){
-vErrors = noted(vErrors, instancePath+path106 + i1+path109, 34);
+vErrors = noted(vErrors, instancePath+path113 + i1+path116, 34);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path106 + i1+path109, 1);
+vErrors = noted(vErrors, instancePath+path113 + i1+path116, 1);
 errors++;
 }
 }
 var valid5 = _errs27 === errors;
 if(!valid5){
-vErrors = noted(vErrors, instancePath+path106 + i1+path109, 64);
+vErrors = noted(vErrors, instancePath+path113 + i1+path116, 65);
 errors++;
 validate21.errors = vErrors;
 return false;
@@ -6220,7 +6279,7 @@ break;
 if(valid5){
 for(const key3 in data9){
 const _errs30 = errors;
-if(!(validate22(data9[key3], {instancePath:instancePath+path106 + i1+"/params/" + key3.replace(/[~/]/g, escaped)}))){
+if(!(validate22(data9[key3], {instancePath:instancePath+path113 + i1+"/params/" + key3.replace(/[~/]/g, escaped)}))){
 vErrors = vErrors === null ? validate22.errors : vErrors.concat(validate22.errors);
 errors = vErrors.length;
 }
@@ -6232,7 +6291,7 @@ break;
 }
 }
 else {
-return refuse(validate21, instancePath+path106 + i1+path109, 18);
+return refuse(validate21, instancePath+path113 + i1+path116, 18);
 }
 }
 var valid4 = _errs25 === errors;
@@ -6245,10 +6304,10 @@ if(data6.remove !== undefined){
 let data11 = data6.remove;
 const _errs31 = errors;
 if(!isString(data11)){
-return refuse(validate21, instancePath+path106 + i1+path110, 1);
+return refuse(validate21, instancePath+path113 + i1+path117, 1);
 }
 if(!(((data11 === "always") || (data11 === "keep")) || (data11 === "made"))){
-return refuse(validate21, instancePath+path106 + i1+path110, 49);
+return refuse(validate21, instancePath+path113 + i1+path117, 50);
 }
 var valid4 = _errs31 === errors;
 }
@@ -6260,10 +6319,10 @@ if(data6.parallel !== undefined){
 let data12 = data6.parallel;
 const _errs33 = errors;
 if(!isString(data12)){
-return refuse(validate21, instancePath+path106 + i1+path111, 1);
+return refuse(validate21, instancePath+path113 + i1+path118, 1);
 }
 if(!((data12 === "first") || (data12 === "next"))){
-return refuse(validate21, instancePath+path106 + i1+path111, 49);
+return refuse(validate21, instancePath+path113 + i1+path118, 50);
 }
 var valid4 = _errs33 === errors;
 }
@@ -6277,11 +6336,11 @@ const _errs35 = errors;
 if(true){
 if(isArray(data13)){
 if(data13.length > 64){
-return refuse(validate21, instancePath+path106 + i1+path112, 40);
+return refuse(validate21, instancePath+path113 + i1+path119, 41);
 }
 else {
 if(data13.length < 1){
-return refuse(validate21, instancePath+path106 + i1+path112, 41);
+return refuse(validate21, instancePath+path113 + i1+path119, 42);
 }
 else {
 var valid7 = true;
@@ -6292,16 +6351,16 @@ const _errs37 = errors;
 if(true){
 if(isString(data14)){
 if(isLonger(data14, 65536)){
-return refuse(validate21, instancePath+path106 + i1+path113 + i2, 27);
+return refuse(validate21, instancePath+path113 + i1+path120 + i2, 27);
 }
 else {
 if(data14.length < 1){
-return refuse(validate21, instancePath+path106 + i1+path113 + i2, 21);
+return refuse(validate21, instancePath+path113 + i1+path120 + i2, 21);
 }
 }
 }
 else {
-return refuse(validate21, instancePath+path106 + i1+path113 + i2, 1);
+return refuse(validate21, instancePath+path113 + i1+path120 + i2, 1);
 }
 }
 var valid7 = _errs37 === errors;
@@ -6313,7 +6372,7 @@ break;
 }
 }
 else {
-return refuse(validate21, instancePath+path106 + i1+path112, 14);
+return refuse(validate21, instancePath+path113 + i1+path119, 14);
 }
 }
 var valid4 = _errs35 === errors;
@@ -6326,10 +6385,10 @@ if(data6.guardWrites !== undefined){
 let data15 = data6.guardWrites;
 const _errs39 = errors;
 if(typeof data15 !== "boolean"){
-return refuse(validate21, instancePath+path106 + i1+path114, 28);
+return refuse(validate21, instancePath+path113 + i1+path121, 28);
 }
 if(true !== data15){
-return refuse(validate21, instancePath+path106 + i1+path114, 2);
+return refuse(validate21, instancePath+path113 + i1+path121, 2);
 }
 var valid4 = _errs39 === errors;
 }
@@ -6343,11 +6402,11 @@ const _errs41 = errors;
 if(true){
 if(isString(data16)){
 if(!pattern5.test(data16)){
-return refuse(validate21, instancePath+path106 + i1+path115, 8);
+return refuse(validate21, instancePath+path113 + i1+path122, 8);
 }
 }
 else {
-return refuse(validate21, instancePath+path106 + i1+path115, 1);
+return refuse(validate21, instancePath+path113 + i1+path122, 1);
 }
 }
 var valid4 = _errs41 === errors;
@@ -6364,7 +6423,7 @@ if(isTable(data17)){
 const _errs45 = errors;
 for(const key4 in data17){
 if(!((((((key4 === "files") || (key4 === "trees")) || (key4 === "edits")) || (key4 === "data")) || (key4 === "needs")) || (key4 === "clears"))){
-return refuse(validate21, instancePath+path106 + i1+path116, 0);
+return refuse(validate21, instancePath+path113 + i1+path123, 0);
 break;
 }
 }
@@ -6375,7 +6434,7 @@ const _errs46 = errors;
 if(true){
 if(isArray(data18)){
 if(data18.length > 100){
-return refuse(validate21, instancePath+path106 + i1+path117, 68);
+return refuse(validate21, instancePath+path113 + i1+path124, 37);
 }
 else {
 var valid9 = true;
@@ -6386,16 +6445,16 @@ const _errs48 = errors;
 if(true){
 if(isString(data19)){
 if(isLonger(data19, 4096)){
-return refuse(validate21, instancePath+path106 + i1+path118 + i3, 34);
+return refuse(validate21, instancePath+path113 + i1+path125 + i3, 34);
 }
 else {
 if(data19.length < 1){
-return refuse(validate21, instancePath+path106 + i1+path118 + i3, 21);
+return refuse(validate21, instancePath+path113 + i1+path125 + i3, 21);
 }
 }
 }
 else {
-return refuse(validate21, instancePath+path106 + i1+path118 + i3, 1);
+return refuse(validate21, instancePath+path113 + i1+path125 + i3, 1);
 }
 }
 var valid9 = _errs48 === errors;
@@ -6406,7 +6465,7 @@ break;
 }
 }
 else {
-return refuse(validate21, instancePath+path106 + i1+path117, 14);
+return refuse(validate21, instancePath+path113 + i1+path124, 14);
 }
 }
 var valid8 = _errs46 === errors;
@@ -6421,7 +6480,7 @@ const _errs50 = errors;
 if(true){
 if(isArray(data20)){
 if(data20.length > 100){
-return refuse(validate21, instancePath+path106 + i1+path119, 68);
+return refuse(validate21, instancePath+path113 + i1+path126, 37);
 }
 else {
 var valid10 = true;
@@ -6432,16 +6491,16 @@ const _errs52 = errors;
 if(true){
 if(isString(data21)){
 if(isLonger(data21, 4096)){
-return refuse(validate21, instancePath+path106 + i1+path120 + i4, 34);
+return refuse(validate21, instancePath+path113 + i1+path127 + i4, 34);
 }
 else {
 if(data21.length < 1){
-return refuse(validate21, instancePath+path106 + i1+path120 + i4, 21);
+return refuse(validate21, instancePath+path113 + i1+path127 + i4, 21);
 }
 }
 }
 else {
-return refuse(validate21, instancePath+path106 + i1+path120 + i4, 1);
+return refuse(validate21, instancePath+path113 + i1+path127 + i4, 1);
 }
 }
 var valid10 = _errs52 === errors;
@@ -6452,7 +6511,7 @@ break;
 }
 }
 else {
-return refuse(validate21, instancePath+path106 + i1+path119, 14);
+return refuse(validate21, instancePath+path113 + i1+path126, 14);
 }
 }
 var valid8 = _errs50 === errors;
@@ -6467,7 +6526,7 @@ const _errs54 = errors;
 if(true){
 if(isArray(data22)){
 if(data22.length > 100){
-return refuse(validate21, instancePath+path106 + i1+path121, 68);
+return refuse(validate21, instancePath+path113 + i1+path128, 37);
 }
 else {
 var valid11 = true;
@@ -6478,16 +6537,16 @@ const _errs56 = errors;
 if(true){
 if(isString(data23)){
 if(isLonger(data23, 4096)){
-return refuse(validate21, instancePath+path106 + i1+path122 + i5, 34);
+return refuse(validate21, instancePath+path113 + i1+path129 + i5, 34);
 }
 else {
 if(data23.length < 1){
-return refuse(validate21, instancePath+path106 + i1+path122 + i5, 21);
+return refuse(validate21, instancePath+path113 + i1+path129 + i5, 21);
 }
 }
 }
 else {
-return refuse(validate21, instancePath+path106 + i1+path122 + i5, 1);
+return refuse(validate21, instancePath+path113 + i1+path129 + i5, 1);
 }
 }
 var valid11 = _errs56 === errors;
@@ -6498,7 +6557,7 @@ break;
 }
 }
 else {
-return refuse(validate21, instancePath+path106 + i1+path121, 14);
+return refuse(validate21, instancePath+path113 + i1+path128, 14);
 }
 }
 var valid8 = _errs54 === errors;
@@ -6513,7 +6572,7 @@ const _errs58 = errors;
 if(true){
 if(isArray(data24)){
 if(data24.length > 100){
-return refuse(validate21, instancePath+path106 + i1+path123, 68);
+return refuse(validate21, instancePath+path113 + i1+path130, 37);
 }
 else {
 var valid12 = true;
@@ -6524,16 +6583,16 @@ const _errs60 = errors;
 if(true){
 if(isString(data25)){
 if(isLonger(data25, 4096)){
-return refuse(validate21, instancePath+path106 + i1+path124 + i6, 34);
+return refuse(validate21, instancePath+path113 + i1+path131 + i6, 34);
 }
 else {
 if(data25.length < 1){
-return refuse(validate21, instancePath+path106 + i1+path124 + i6, 21);
+return refuse(validate21, instancePath+path113 + i1+path131 + i6, 21);
 }
 }
 }
 else {
-return refuse(validate21, instancePath+path106 + i1+path124 + i6, 1);
+return refuse(validate21, instancePath+path113 + i1+path131 + i6, 1);
 }
 }
 var valid12 = _errs60 === errors;
@@ -6544,7 +6603,7 @@ break;
 }
 }
 else {
-return refuse(validate21, instancePath+path106 + i1+path123, 14);
+return refuse(validate21, instancePath+path113 + i1+path130, 14);
 }
 }
 var valid8 = _errs58 === errors;
@@ -6559,7 +6618,7 @@ const _errs62 = errors;
 if(true){
 if(isArray(data26)){
 if(data26.length > 100){
-return refuse(validate21, instancePath+path106 + i1+path125, 68);
+return refuse(validate21, instancePath+path113 + i1+path132, 37);
 }
 else {
 var valid13 = true;
@@ -6570,16 +6629,16 @@ const _errs64 = errors;
 if(true){
 if(isString(data27)){
 if(isLonger(data27, 4096)){
-return refuse(validate21, instancePath+path106 + i1+path126 + i7, 34);
+return refuse(validate21, instancePath+path113 + i1+path133 + i7, 34);
 }
 else {
 if(data27.length < 1){
-return refuse(validate21, instancePath+path106 + i1+path126 + i7, 21);
+return refuse(validate21, instancePath+path113 + i1+path133 + i7, 21);
 }
 }
 }
 else {
-return refuse(validate21, instancePath+path106 + i1+path126 + i7, 1);
+return refuse(validate21, instancePath+path113 + i1+path133 + i7, 1);
 }
 }
 var valid13 = _errs64 === errors;
@@ -6590,7 +6649,7 @@ break;
 }
 }
 else {
-return refuse(validate21, instancePath+path106 + i1+path125, 14);
+return refuse(validate21, instancePath+path113 + i1+path132, 14);
 }
 }
 var valid8 = _errs62 === errors;
@@ -6605,7 +6664,7 @@ const _errs66 = errors;
 if(true){
 if(isArray(data28)){
 if(data28.length > 100){
-return refuse(validate21, instancePath+path106 + i1+path127, 68);
+return refuse(validate21, instancePath+path113 + i1+path134, 37);
 }
 else {
 var valid14 = true;
@@ -6616,16 +6675,16 @@ const _errs68 = errors;
 if(true){
 if(isString(data29)){
 if(isLonger(data29, 4096)){
-return refuse(validate21, instancePath+path106 + i1+path128 + i8, 34);
+return refuse(validate21, instancePath+path113 + i1+path135 + i8, 34);
 }
 else {
 if(data29.length < 1){
-return refuse(validate21, instancePath+path106 + i1+path128 + i8, 21);
+return refuse(validate21, instancePath+path113 + i1+path135 + i8, 21);
 }
 }
 }
 else {
-return refuse(validate21, instancePath+path106 + i1+path128 + i8, 1);
+return refuse(validate21, instancePath+path113 + i1+path135 + i8, 1);
 }
 }
 var valid14 = _errs68 === errors;
@@ -6636,7 +6695,7 @@ break;
 }
 }
 else {
-return refuse(validate21, instancePath+path106 + i1+path127, 14);
+return refuse(validate21, instancePath+path113 + i1+path134, 14);
 }
 }
 var valid8 = _errs66 === errors;
@@ -6652,7 +6711,7 @@ var valid8 = true;
 }
 }
 else {
-return refuse(validate21, instancePath+path106 + i1+path116, 18);
+return refuse(validate21, instancePath+path113 + i1+path123, 18);
 }
 }
 var valid4 = _errs43 === errors;
@@ -6668,13 +6727,13 @@ if(true){
 if(isTable(data30)){
 let missing2;
 if((((data30.file === undefined) && (missing2 = "file")) || ((data30.line === undefined) && (missing2 = "line"))) || ((data30.column === undefined) && (missing2 = "column"))){
-return refuse(validate21, instancePath+path106 + i1+path129, lacking(missing2));
+return refuse(validate21, instancePath+path113 + i1+path136, lacking(missing2));
 }
 else {
 const _errs72 = errors;
 for(const key5 in data30){
 if(!(((key5 === "file") || (key5 === "line")) || (key5 === "column"))){
-return refuse(validate21, instancePath+path106 + i1+path129, 0);
+return refuse(validate21, instancePath+path113 + i1+path136, 0);
 break;
 }
 }
@@ -6685,11 +6744,11 @@ const _errs73 = errors;
 if(true){
 if(isString(data31)){
 if(isLonger(data31, 4096)){
-return refuse(validate21, instancePath+path106 + i1+path130, 34);
+return refuse(validate21, instancePath+path113 + i1+path137, 34);
 }
 }
 else {
-return refuse(validate21, instancePath+path106 + i1+path130, 1);
+return refuse(validate21, instancePath+path113 + i1+path137, 1);
 }
 }
 var valid15 = _errs73 === errors;
@@ -6702,16 +6761,16 @@ if(data30.line !== undefined){
 let data32 = data30.line;
 const _errs75 = errors;
 if(!(isInteger(data32))){
-return refuse(validate21, instancePath+path106 + i1+path131, 3);
+return refuse(validate21, instancePath+path113 + i1+path138, 3);
 }
 if(errors === _errs75){
 if(isNumber(data32)){
 if(data32 > 9007199254740991 || isNaN(data32)){
-return refuse(validate21, instancePath+path106 + i1+path131, 4);
+return refuse(validate21, instancePath+path113 + i1+path138, 4);
 }
 else {
 if(data32 < 1 || isNaN(data32)){
-return refuse(validate21, instancePath+path106 + i1+path131, 5);
+return refuse(validate21, instancePath+path113 + i1+path138, 5);
 }
 }
 }
@@ -6726,16 +6785,16 @@ if(data30.column !== undefined){
 let data33 = data30.column;
 const _errs77 = errors;
 if(!(isInteger(data33))){
-return refuse(validate21, instancePath+path106 + i1+path132, 3);
+return refuse(validate21, instancePath+path113 + i1+path139, 3);
 }
 if(errors === _errs77){
 if(isNumber(data33)){
 if(data33 > 9007199254740991 || isNaN(data33)){
-return refuse(validate21, instancePath+path106 + i1+path132, 4);
+return refuse(validate21, instancePath+path113 + i1+path139, 4);
 }
 else {
 if(data33 < 1 || isNaN(data33)){
-return refuse(validate21, instancePath+path106 + i1+path132, 5);
+return refuse(validate21, instancePath+path113 + i1+path139, 5);
 }
 }
 }
@@ -6751,7 +6810,7 @@ var valid15 = true;
 }
 }
 else {
-return refuse(validate21, instancePath+path106 + i1+path129, 18);
+return refuse(validate21, instancePath+path113 + i1+path136, 18);
 }
 }
 var valid4 = _errs70 === errors;
@@ -6772,7 +6831,7 @@ var valid4 = true;
 }
 }
 else {
-return refuse(validate21, instancePath+path106 + i1, 18);
+return refuse(validate21, instancePath+path113 + i1, 18);
 }
 }
 var valid3 = _errs18 === errors;
@@ -6783,7 +6842,7 @@ break;
 }
 }
 else {
-return refuse(validate21, instancePath+path105, 14);
+return refuse(validate21, instancePath+path112, 14);
 }
 }
 var valid0 = _errs16 === errors;
@@ -6798,7 +6857,7 @@ const _errs79 = errors;
 if(true){
 if(isArray(data34)){
 if(data34.length > 20000){
-return refuse(validate21, instancePath+path133, 66);
+return refuse(validate21, instancePath+path140, 67);
 }
 else {
 var valid16 = true;
@@ -6810,13 +6869,13 @@ if(true){
 if(isTable(data35)){
 let missing3;
 if(((data35.id === undefined) && (missing3 = "id")) || ((data35.instance === undefined) && (missing3 = "instance"))){
-return refuse(validate21, instancePath+path134 + i9, lacking(missing3));
+return refuse(validate21, instancePath+path141 + i9, lacking(missing3));
 }
 else {
 const _errs83 = errors;
 for(const key6 in data35){
 if(!((key6 === "id") || (key6 === "instance"))){
-return refuse(validate21, instancePath+path134 + i9, 0);
+return refuse(validate21, instancePath+path141 + i9, 0);
 break;
 }
 }
@@ -6827,16 +6886,16 @@ const _errs84 = errors;
 if(true){
 if(isString(data36)){
 if(isLonger(data36, 4200)){
-return refuse(validate21, instancePath+path134 + i9+path17, 69);
+return refuse(validate21, instancePath+path141 + i9+path17, 69);
 }
 else {
 if(data36.length < 6 && [...data36].length < 3){
-return refuse(validate21, instancePath+path134 + i9+path17, 70);
+return refuse(validate21, instancePath+path141 + i9+path17, 70);
 }
 }
 }
 else {
-return refuse(validate21, instancePath+path134 + i9+path17, 1);
+return refuse(validate21, instancePath+path141 + i9+path17, 1);
 }
 }
 var valid17 = _errs84 === errors;
@@ -6851,11 +6910,11 @@ const _errs86 = errors;
 if(true){
 if(isString(data37)){
 if(!pattern11.test(data37)){
-return refuse(validate21, instancePath+path134 + i9+path18, 22);
+return refuse(validate21, instancePath+path141 + i9+path18, 22);
 }
 }
 else {
-return refuse(validate21, instancePath+path134 + i9+path18, 1);
+return refuse(validate21, instancePath+path141 + i9+path18, 1);
 }
 }
 var valid17 = _errs86 === errors;
@@ -6868,7 +6927,7 @@ var valid17 = true;
 }
 }
 else {
-return refuse(validate21, instancePath+path134 + i9, 18);
+return refuse(validate21, instancePath+path141 + i9, 18);
 }
 }
 var valid16 = _errs81 === errors;
@@ -6879,7 +6938,7 @@ break;
 }
 }
 else {
-return refuse(validate21, instancePath+path133, 14);
+return refuse(validate21, instancePath+path140, 14);
 }
 }
 var valid0 = _errs79 === errors;
@@ -6894,11 +6953,11 @@ const _errs88 = errors;
 if(true){
 if(isString(data38)){
 if(!pattern5.test(data38)){
-return refuse(validate21, instancePath+path135, 8);
+return refuse(validate21, instancePath+path142, 8);
 }
 }
 else {
-return refuse(validate21, instancePath+path135, 1);
+return refuse(validate21, instancePath+path142, 1);
 }
 }
 var valid0 = _errs88 === errors;
@@ -6913,7 +6972,7 @@ const _errs90 = errors;
 if(true){
 if(isArray(data39)){
 if(data39.length > 1000){
-return refuse(validate21, instancePath+path136, 30);
+return refuse(validate21, instancePath+path143, 30);
 }
 else {
 var valid18 = true;
@@ -6925,13 +6984,13 @@ if(true){
 if(isTable(data40)){
 let missing4;
 if(((data40.name === undefined) && (missing4 = "name")) || ((data40.version === undefined) && (missing4 = "version"))){
-return refuse(validate21, instancePath+path137 + i10, lacking(missing4));
+return refuse(validate21, instancePath+path144 + i10, lacking(missing4));
 }
 else {
 const _errs94 = errors;
 for(const key7 in data40){
 if(!((key7 === "name") || (key7 === "version"))){
-return refuse(validate21, instancePath+path137 + i10, 0);
+return refuse(validate21, instancePath+path144 + i10, 0);
 break;
 }
 }
@@ -6942,16 +7001,16 @@ const _errs95 = errors;
 if(true){
 if(isString(data41)){
 if(!pattern13.test(data41)){
-return refuse(validate21, instancePath+path137 + i10+path22, 24);
+return refuse(validate21, instancePath+path144 + i10+path22, 24);
 }
 else {
 if(isLonger(data41, 200)){
-return refuse(validate21, instancePath+path137 + i10+path22, 25);
+return refuse(validate21, instancePath+path144 + i10+path22, 25);
 }
 }
 }
 else {
-return refuse(validate21, instancePath+path137 + i10+path22, 1);
+return refuse(validate21, instancePath+path144 + i10+path22, 1);
 }
 }
 var valid19 = _errs95 === errors;
@@ -6964,16 +7023,16 @@ if(data40.version !== undefined){
 let data42 = data40.version;
 const _errs97 = errors;
 if(!(isInteger(data42))){
-return refuse(validate21, instancePath+path137 + i10+path23, 3);
+return refuse(validate21, instancePath+path144 + i10+path23, 3);
 }
 if(errors === _errs97){
 if(isNumber(data42)){
 if(data42 > 9007199254740991 || isNaN(data42)){
-return refuse(validate21, instancePath+path137 + i10+path23, 4);
+return refuse(validate21, instancePath+path144 + i10+path23, 4);
 }
 else {
 if(data42 < 1 || isNaN(data42)){
-return refuse(validate21, instancePath+path137 + i10+path23, 5);
+return refuse(validate21, instancePath+path144 + i10+path23, 5);
 }
 }
 }
@@ -6988,7 +7047,7 @@ var valid19 = true;
 }
 }
 else {
-return refuse(validate21, instancePath+path137 + i10, 18);
+return refuse(validate21, instancePath+path144 + i10, 18);
 }
 }
 var valid18 = _errs92 === errors;
@@ -6999,7 +7058,7 @@ break;
 }
 }
 else {
-return refuse(validate21, instancePath+path136, 14);
+return refuse(validate21, instancePath+path143, 14);
 }
 }
 var valid0 = _errs90 === errors;
@@ -7027,7 +7086,7 @@ return errors === 0;
 
 export const params_absent = validate24;
 const schema34 = {};
-const pattern46 = new RegExp("^\\/([^/\\0]+(\\/[^/\\0]+)*)?$", "u");
+const pattern45 = new RegExp("^\\/([^/\\0]+(\\/[^/\\0]+)*)?$", "u");
 
 function validate24(data, {instancePath=""}={}){
 let vErrors = null;
@@ -7053,17 +7112,17 @@ if(data.path !== undefined){
 let data0 = data.path;
 if(true){
 if(isString(data0)){
-if(!pattern46.test(data0)){
-return refuse(validate24, instancePath+path65, 71);
+if(!pattern45.test(data0)){
+return refuse(validate24, instancePath+path71, 71);
 }
 else {
 if(isLonger(data0, 4096)){
-return refuse(validate24, instancePath+path65, 34);
+return refuse(validate24, instancePath+path71, 34);
 }
 }
 }
 else {
-return refuse(validate24, instancePath+path65, 1);
+return refuse(validate24, instancePath+path71, 1);
 }
 }
 }
@@ -7087,7 +7146,7 @@ return errors === 0;
 
 export const params_alternatives = validate25;
 const schema35 = {};
-const pattern47 = new RegExp("^[A-Za-z0-9][A-Za-z0-9._+-]*$", "u");
+const pattern46 = new RegExp("^[A-Za-z0-9][A-Za-z0-9._+-]*$", "u");
 
 function validate25(data, {instancePath=""}={}){
 let vErrors = null;
@@ -7110,7 +7169,7 @@ if(data.name !== undefined){
 let data0 = data.name;
 if(true){
 if(isString(data0)){
-if(!pattern47.test(data0)){
+if(!pattern46.test(data0)){
 return refuse(validate25, instancePath+path22, 72);
 }
 else {
@@ -7131,17 +7190,17 @@ if(data.path !== undefined){
 let data1 = data.path;
 if(true){
 if(isString(data1)){
-if(!pattern46.test(data1)){
-return refuse(validate25, instancePath+path65, 71);
+if(!pattern45.test(data1)){
+return refuse(validate25, instancePath+path71, 71);
 }
 else {
 if(isLonger(data1, 4096)){
-return refuse(validate25, instancePath+path65, 34);
+return refuse(validate25, instancePath+path71, 34);
 }
 }
 }
 else {
-return refuse(validate25, instancePath+path65, 1);
+return refuse(validate25, instancePath+path71, 1);
 }
 }
 }
@@ -7161,10 +7220,10 @@ return errors === 0;
 
 export const params_aptRepository = validate26;
 const schema36 = {"properties":{"name":0,"uris":0,"suites":0,"components":0,"types":0,"architectures":0,"key":0,"keyFile":0,"trusted":0}};
-const pattern49 = new RegExp("^[a-z0-9][a-z0-9_-]{0,63}$", "u");
-const pattern50 = new RegExp("^(https?:\\/\\/[^\\s/@]+(\\/\\S*)?|file:\\/\\S*)$", "u");
-const pattern51 = new RegExp("^[A-Za-z0-9._/+~:-]+$", "u");
-const pattern54 = new RegExp("^\\s*-----BEGIN PGP PUBLIC KEY BLOCK-----\\r?\\n[\\s\\S]+-----END PGP PUBLIC KEY BLOCK-----\\s*$", "u");
+const pattern48 = new RegExp("^[a-z0-9][a-z0-9_-]{0,63}$", "u");
+const pattern49 = new RegExp("^(https?:\\/\\/[^\\s/@]+(\\/\\S*)?|file:\\/\\S*)$", "u");
+const pattern50 = new RegExp("^[A-Za-z0-9._/+~:-]+$", "u");
+const pattern53 = new RegExp("^\\s*-----BEGIN PGP PUBLIC KEY BLOCK-----\\r?\\n[\\s\\S]+-----END PGP PUBLIC KEY BLOCK-----\\s*$", "u");
 
 function validate26(data, {instancePath=""}={}){
 let vErrors = null;
@@ -7196,7 +7255,7 @@ if(data.name !== undefined){
 let data0 = data.name;
 if(true){
 if(isString(data0)){
-if(!pattern49.test(data0)){
+if(!pattern48.test(data0)){
 return refuse(validate26, instancePath+path22, 74);
 }
 }
@@ -7213,11 +7272,11 @@ let data1 = data.uris;
 if(true){
 if(isArray(data1)){
 if(data1.length > 20){
-return refuse(validate26, instancePath+path138, 75);
+return refuse(validate26, instancePath+path145, 75);
 }
 else {
 if(data1.length < 1){
-return refuse(validate26, instancePath+path138, 41);
+return refuse(validate26, instancePath+path145, 42);
 }
 else {
 const len0 = data1.length;
@@ -7225,17 +7284,17 @@ for(let i0=0; i0<len0; i0++){
 let data2 = data1[i0];
 if(true){
 if(isString(data2)){
-if(!pattern50.test(data2)){
-return refuse(validate26, instancePath+path139 + i0, 76);
+if(!pattern49.test(data2)){
+return refuse(validate26, instancePath+path146 + i0, 76);
 }
 else {
 if(isLonger(data2, 1024)){
-return refuse(validate26, instancePath+path139 + i0, 39);
+return refuse(validate26, instancePath+path146 + i0, 40);
 }
 }
 }
 else {
-return refuse(validate26, instancePath+path139 + i0, 1);
+return refuse(validate26, instancePath+path146 + i0, 1);
 }
 }
 if(!true){
@@ -7246,7 +7305,7 @@ break;
 }
 }
 else {
-return refuse(validate26, instancePath+path138, 14);
+return refuse(validate26, instancePath+path145, 14);
 }
 }
 }
@@ -7258,11 +7317,11 @@ let data3 = data.suites;
 if(true){
 if(isArray(data3)){
 if(data3.length > 20){
-return refuse(validate26, instancePath+path140, 75);
+return refuse(validate26, instancePath+path147, 75);
 }
 else {
 if(data3.length < 1){
-return refuse(validate26, instancePath+path140, 41);
+return refuse(validate26, instancePath+path147, 42);
 }
 else {
 const len1 = data3.length;
@@ -7270,17 +7329,17 @@ for(let i1=0; i1<len1; i1++){
 let data4 = data3[i1];
 if(true){
 if(isString(data4)){
-if(!pattern51.test(data4)){
-return refuse(validate26, instancePath+path141 + i1, 77);
+if(!pattern50.test(data4)){
+return refuse(validate26, instancePath+path148 + i1, 77);
 }
 else {
 if(isLonger(data4, 200)){
-return refuse(validate26, instancePath+path141 + i1, 25);
+return refuse(validate26, instancePath+path148 + i1, 25);
 }
 }
 }
 else {
-return refuse(validate26, instancePath+path141 + i1, 1);
+return refuse(validate26, instancePath+path148 + i1, 1);
 }
 }
 if(!true){
@@ -7291,7 +7350,7 @@ break;
 }
 }
 else {
-return refuse(validate26, instancePath+path140, 14);
+return refuse(validate26, instancePath+path147, 14);
 }
 }
 }
@@ -7302,7 +7361,7 @@ let data5 = data.components;
 if(true){
 if(isArray(data5)){
 if(data5.length > 50){
-return refuse(validate26, instancePath+path142, 78);
+return refuse(validate26, instancePath+path149, 78);
 }
 else {
 const len2 = data5.length;
@@ -7310,17 +7369,17 @@ for(let i2=0; i2<len2; i2++){
 let data6 = data5[i2];
 if(true){
 if(isString(data6)){
-if(!pattern51.test(data6)){
-return refuse(validate26, instancePath+path143 + i2, 77);
+if(!pattern50.test(data6)){
+return refuse(validate26, instancePath+path150 + i2, 77);
 }
 else {
 if(isLonger(data6, 200)){
-return refuse(validate26, instancePath+path143 + i2, 25);
+return refuse(validate26, instancePath+path150 + i2, 25);
 }
 }
 }
 else {
-return refuse(validate26, instancePath+path143 + i2, 1);
+return refuse(validate26, instancePath+path150 + i2, 1);
 }
 }
 if(!true){
@@ -7330,7 +7389,7 @@ break;
 }
 }
 else {
-return refuse(validate26, instancePath+path142, 14);
+return refuse(validate26, instancePath+path149, 14);
 }
 }
 if(true){
@@ -7338,17 +7397,17 @@ let data7 = data.types;
 if(true){
 if(isArray(data7)){
 if(data7.length < 1){
-return refuse(validate26, instancePath+path144, 41);
+return refuse(validate26, instancePath+path151, 42);
 }
 else {
 const len3 = data7.length;
 for(let i3=0; i3<len3; i3++){
 let data8 = data7[i3];
 if(!isString(data8)){
-return refuse(validate26, instancePath+path145 + i3, 1);
+return refuse(validate26, instancePath+path152 + i3, 1);
 }
 if(!((data8 === "deb") || (data8 === "deb-src"))){
-return refuse(validate26, instancePath+path145 + i3, 49);
+return refuse(validate26, instancePath+path152 + i3, 50);
 }
 if(!true){
 break;
@@ -7357,7 +7416,7 @@ break;
 }
 }
 else {
-return refuse(validate26, instancePath+path144, 14);
+return refuse(validate26, instancePath+path151, 14);
 }
 }
 if(true){
@@ -7365,7 +7424,7 @@ let data9 = data.architectures;
 if(true){
 if(isArray(data9)){
 if(data9.length > 20){
-return refuse(validate26, instancePath+path146, 75);
+return refuse(validate26, instancePath+path153, 75);
 }
 else {
 const len4 = data9.length;
@@ -7373,17 +7432,17 @@ for(let i4=0; i4<len4; i4++){
 let data10 = data9[i4];
 if(true){
 if(isString(data10)){
-if(!pattern51.test(data10)){
-return refuse(validate26, instancePath+path147 + i4, 77);
+if(!pattern50.test(data10)){
+return refuse(validate26, instancePath+path154 + i4, 77);
 }
 else {
 if(isLonger(data10, 200)){
-return refuse(validate26, instancePath+path147 + i4, 25);
+return refuse(validate26, instancePath+path154 + i4, 25);
 }
 }
 }
 else {
-return refuse(validate26, instancePath+path147 + i4, 1);
+return refuse(validate26, instancePath+path154 + i4, 1);
 }
 }
 if(!true){
@@ -7393,7 +7452,7 @@ break;
 }
 }
 else {
-return refuse(validate26, instancePath+path146, 14);
+return refuse(validate26, instancePath+path153, 14);
 }
 }
 if(true){
@@ -7401,17 +7460,17 @@ if(data.key !== undefined){
 let data11 = data.key;
 if(true){
 if(isString(data11)){
-if(!pattern54.test(data11)){
-return refuse(validate26, instancePath+path108, 79);
+if(!pattern53.test(data11)){
+return refuse(validate26, instancePath+path115, 79);
 }
 else {
 if(isLonger(data11, 200000)){
-return refuse(validate26, instancePath+path108, 80);
+return refuse(validate26, instancePath+path115, 80);
 }
 }
 }
 else {
-return refuse(validate26, instancePath+path108, 1);
+return refuse(validate26, instancePath+path115, 1);
 }
 }
 }
@@ -7422,17 +7481,17 @@ if(data.keyFile !== undefined){
 let data12 = data.keyFile;
 if(true){
 if(isString(data12)){
-if(!pattern46.test(data12)){
-return refuse(validate26, instancePath+path148, 71);
+if(!pattern45.test(data12)){
+return refuse(validate26, instancePath+path155, 71);
 }
 else {
 if(isLonger(data12, 4096)){
-return refuse(validate26, instancePath+path148, 34);
+return refuse(validate26, instancePath+path155, 34);
 }
 }
 }
 else {
-return refuse(validate26, instancePath+path148, 1);
+return refuse(validate26, instancePath+path155, 1);
 }
 }
 }
@@ -7442,10 +7501,10 @@ if(true){
 if(data.trusted !== undefined){
 let data13 = data.trusted;
 if(typeof data13 !== "boolean"){
-return refuse(validate26, instancePath+path149, 28);
+return refuse(validate26, instancePath+path156, 28);
 }
 if(true !== data13){
-return refuse(validate26, instancePath+path149, 2);
+return refuse(validate26, instancePath+path156, 2);
 }
 }
 else {
@@ -7471,10 +7530,10 @@ return errors === 0;
 
 export const params_artifact = validate27;
 const schema37 = {"properties":{"path":0,"version":0,"sha256":0,"url":0,"headers":0,"format":0,"as":0,"mode":0,"strip":0,"link":0,"keep":0,"previous":0,"owner":0,"group":0,"setuid":0,"maxBytes":0,"maxEntries":0,"timeoutMs":0}};
-const pattern57 = new RegExp("^[A-Za-z0-9_][A-Za-z0-9._+~-]*$", "u");
-const pattern59 = new RegExp("^https?:\\/\\/[^\\s/@]+\\/\\S*$", "u");
-const pattern60 = new RegExp("^[A-Za-z0-9-]{1,100}$", "u");
-const pattern63 = new RegExp("^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$", "u");
+const pattern56 = new RegExp("^[A-Za-z0-9_][A-Za-z0-9._+~-]*$", "u");
+const pattern58 = new RegExp("^https?:\\/\\/[^\\s/@]+\\/\\S*$", "u");
+const pattern59 = new RegExp("^[A-Za-z0-9-]{1,100}$", "u");
+const pattern62 = new RegExp("^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$", "u");
 
 function validate27(data, {instancePath=""}={}){
 let vErrors = null;
@@ -7535,17 +7594,17 @@ let data0 = data.path;
 const _errs2 = errors;
 if(true){
 if(isString(data0)){
-if(!pattern46.test(data0)){
-return refuse(validate27, instancePath+path65, 71);
+if(!pattern45.test(data0)){
+return refuse(validate27, instancePath+path71, 71);
 }
 else {
 if(isLonger(data0, 4096)){
-return refuse(validate27, instancePath+path65, 34);
+return refuse(validate27, instancePath+path71, 34);
 }
 }
 }
 else {
-return refuse(validate27, instancePath+path65, 1);
+return refuse(validate27, instancePath+path71, 1);
 }
 }
 var valid0 = _errs2 === errors;
@@ -7559,7 +7618,7 @@ let data1 = data.version;
 const _errs4 = errors;
 if(true){
 if(isString(data1)){
-if(!pattern57.test(data1)){
+if(!pattern56.test(data1)){
 return refuse(validate27, instancePath+path23, 81);
 }
 else {
@@ -7584,11 +7643,11 @@ const _errs6 = errors;
 if(true){
 if(isString(data2)){
 if(!pattern5.test(data2)){
-return refuse(validate27, instancePath+path150, 8);
+return refuse(validate27, instancePath+path157, 8);
 }
 }
 else {
-return refuse(validate27, instancePath+path150, 1);
+return refuse(validate27, instancePath+path157, 1);
 }
 }
 var valid0 = _errs6 === errors;
@@ -7602,17 +7661,17 @@ let data3 = data.url;
 const _errs8 = errors;
 if(true){
 if(isString(data3)){
-if(!pattern59.test(data3)){
-return refuse(validate27, instancePath+path62, 82);
+if(!pattern58.test(data3)){
+return refuse(validate27, instancePath+path68, 82);
 }
 else {
 if(isLonger(data3, 4096)){
-return refuse(validate27, instancePath+path62, 34);
+return refuse(validate27, instancePath+path68, 34);
 }
 }
 }
 else {
-return refuse(validate27, instancePath+path62, 1);
+return refuse(validate27, instancePath+path68, 1);
 }
 }
 var valid0 = _errs8 === errors;
@@ -7629,19 +7688,19 @@ for(const key1 in data4){
 const _errs12 = errors;
 if(true){
 if(isString(key1)){
-if(!pattern60.test(key1)){
-vErrors = noted(vErrors, instancePath+path63, 83);
+if(!pattern59.test(key1)){
+vErrors = noted(vErrors, instancePath+path69, 83);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path63, 1);
+vErrors = noted(vErrors, instancePath+path69, 1);
 errors++;
 }
 }
 var valid1 = _errs12 === errors;
 if(!valid1){
-vErrors = noted(vErrors, instancePath+path63, 64);
+vErrors = noted(vErrors, instancePath+path69, 65);
 errors++;
 validate27.errors = vErrors;
 return false;
@@ -7655,11 +7714,11 @@ const _errs15 = errors;
 if(true){
 if(isString(data5)){
 if(isLonger(data5, 8192)){
-return refuse(validate27, instancePath+path151 + key2.replace(/[~/]/g, escaped), 61);
+return refuse(validate27, instancePath+path158 + key2.replace(/[~/]/g, escaped), 62);
 }
 }
 else {
-return refuse(validate27, instancePath+path151 + key2.replace(/[~/]/g, escaped), 1);
+return refuse(validate27, instancePath+path158 + key2.replace(/[~/]/g, escaped), 1);
 }
 }
 var valid2 = _errs15 === errors;
@@ -7670,7 +7729,7 @@ break;
 }
 }
 else {
-return refuse(validate27, instancePath+path63, 18);
+return refuse(validate27, instancePath+path69, 18);
 }
 }
 var valid0 = _errs10 === errors;
@@ -7679,10 +7738,10 @@ if(data.format !== undefined){
 let data6 = data.format;
 const _errs17 = errors;
 if(!isString(data6)){
-return refuse(validate27, instancePath+path152, 1);
+return refuse(validate27, instancePath+path159, 1);
 }
 if(!(((((((data6 === "tar") || (data6 === "tar.gz")) || (data6 === "tar.xz")) || (data6 === "tar.zst")) || (data6 === "zip")) || (data6 === "deb")) || (data6 === "file"))){
-return refuse(validate27, instancePath+path152, 49);
+return refuse(validate27, instancePath+path159, 50);
 }
 var valid0 = _errs17 === errors;
 }
@@ -7695,17 +7754,17 @@ let data7 = data.as;
 const _errs19 = errors;
 if(true){
 if(isString(data7)){
-if(!pattern57.test(data7)){
-return refuse(validate27, instancePath+path66, 81);
+if(!pattern56.test(data7)){
+return refuse(validate27, instancePath+path72, 81);
 }
 else {
 if(isLonger(data7, 200)){
-return refuse(validate27, instancePath+path66, 25);
+return refuse(validate27, instancePath+path72, 25);
 }
 }
 }
 else {
-return refuse(validate27, instancePath+path66, 1);
+return refuse(validate27, instancePath+path72, 1);
 }
 }
 var valid0 = _errs19 === errors;
@@ -7717,16 +7776,16 @@ if(valid0){
 let data8 = data.mode;
 const _errs21 = errors;
 if(!(isInteger(data8))){
-return refuse(validate27, instancePath+path153, 3);
+return refuse(validate27, instancePath+path160, 3);
 }
 if(errors === _errs21){
 if(isNumber(data8)){
 if(data8 > 4095 || isNaN(data8)){
-return refuse(validate27, instancePath+path153, 84);
+return refuse(validate27, instancePath+path160, 84);
 }
 else {
 if(data8 < 0 || isNaN(data8)){
-return refuse(validate27, instancePath+path153, 7);
+return refuse(validate27, instancePath+path160, 7);
 }
 }
 }
@@ -7736,16 +7795,16 @@ if(valid0){
 let data9 = data.strip;
 const _errs23 = errors;
 if(!(isInteger(data9))){
-return refuse(validate27, instancePath+path154, 3);
+return refuse(validate27, instancePath+path161, 3);
 }
 if(errors === _errs23){
 if(isNumber(data9)){
 if(data9 > 10 || isNaN(data9)){
-return refuse(validate27, instancePath+path154, 85);
+return refuse(validate27, instancePath+path161, 85);
 }
 else {
 if(data9 < 0 || isNaN(data9)){
-return refuse(validate27, instancePath+path154, 7);
+return refuse(validate27, instancePath+path161, 7);
 }
 }
 }
@@ -7761,16 +7820,16 @@ if(valid0){
 let data11 = data.keep;
 const _errs27 = errors;
 if(!(isInteger(data11))){
-return refuse(validate27, instancePath+path155, 3);
+return refuse(validate27, instancePath+path162, 3);
 }
 if(errors === _errs27){
 if(isNumber(data11)){
 if(data11 > 100 || isNaN(data11)){
-return refuse(validate27, instancePath+path155, 86);
+return refuse(validate27, instancePath+path162, 86);
 }
 else {
 if(data11 < 1 || isNaN(data11)){
-return refuse(validate27, instancePath+path155, 5);
+return refuse(validate27, instancePath+path162, 5);
 }
 }
 }
@@ -7782,7 +7841,7 @@ const _errs29 = errors;
 if(true){
 if(isArray(data12)){
 if(data12.length > 100){
-return refuse(validate27, instancePath+path156, 68);
+return refuse(validate27, instancePath+path163, 37);
 }
 else {
 var valid3 = true;
@@ -7793,11 +7852,11 @@ const _errs31 = errors;
 if(true){
 if(isString(data13)){
 if(!pattern5.test(data13)){
-return refuse(validate27, instancePath+path157 + i0, 8);
+return refuse(validate27, instancePath+path164 + i0, 8);
 }
 }
 else {
-return refuse(validate27, instancePath+path157 + i0, 1);
+return refuse(validate27, instancePath+path164 + i0, 1);
 }
 }
 var valid3 = _errs31 === errors;
@@ -7808,7 +7867,7 @@ break;
 }
 }
 else {
-return refuse(validate27, instancePath+path156, 14);
+return refuse(validate27, instancePath+path163, 14);
 }
 }
 var valid0 = _errs29 === errors;
@@ -7817,12 +7876,12 @@ let data14 = data.owner;
 const _errs33 = errors;
 if(true){
 if(isString(data14)){
-if(!pattern63.test(data14)){
-return refuse(validate27, instancePath+path158, 87);
+if(!pattern62.test(data14)){
+return refuse(validate27, instancePath+path165, 87);
 }
 }
 else {
-return refuse(validate27, instancePath+path158, 1);
+return refuse(validate27, instancePath+path165, 1);
 }
 }
 var valid0 = _errs33 === errors;
@@ -7831,12 +7890,12 @@ let data15 = data.group;
 const _errs35 = errors;
 if(true){
 if(isString(data15)){
-if(!pattern63.test(data15)){
-return refuse(validate27, instancePath+path72, 87);
+if(!pattern62.test(data15)){
+return refuse(validate27, instancePath+path78, 87);
 }
 }
 else {
-return refuse(validate27, instancePath+path72, 1);
+return refuse(validate27, instancePath+path78, 1);
 }
 }
 var valid0 = _errs35 === errors;
@@ -7850,16 +7909,16 @@ if(valid0){
 let data17 = data.maxBytes;
 const _errs39 = errors;
 if(!(isInteger(data17))){
-return refuse(validate27, instancePath+path159, 3);
+return refuse(validate27, instancePath+path166, 3);
 }
 if(errors === _errs39){
 if(isNumber(data17)){
 if(data17 > 1099511627776 || isNaN(data17)){
-return refuse(validate27, instancePath+path159, 88);
+return refuse(validate27, instancePath+path166, 88);
 }
 else {
 if(data17 < 1 || isNaN(data17)){
-return refuse(validate27, instancePath+path159, 5);
+return refuse(validate27, instancePath+path166, 5);
 }
 }
 }
@@ -7869,16 +7928,16 @@ if(valid0){
 let data18 = data.maxEntries;
 const _errs41 = errors;
 if(!(isInteger(data18))){
-return refuse(validate27, instancePath+path160, 3);
+return refuse(validate27, instancePath+path167, 3);
 }
 if(errors === _errs41){
 if(isNumber(data18)){
 if(data18 > 1000000 || isNaN(data18)){
-return refuse(validate27, instancePath+path160, 89);
+return refuse(validate27, instancePath+path167, 89);
 }
 else {
 if(data18 < 1 || isNaN(data18)){
-return refuse(validate27, instancePath+path160, 5);
+return refuse(validate27, instancePath+path167, 5);
 }
 }
 }
@@ -7888,16 +7947,16 @@ if(valid0){
 let data19 = data.timeoutMs;
 const _errs43 = errors;
 if(!(isInteger(data19))){
-return refuse(validate27, instancePath+path61, 3);
+return refuse(validate27, instancePath+path67, 3);
 }
 if(errors === _errs43){
 if(isNumber(data19)){
 if(data19 > 86400000 || isNaN(data19)){
-return refuse(validate27, instancePath+path61, 57);
+return refuse(validate27, instancePath+path67, 58);
 }
 else {
 if(data19 < 1000 || isNaN(data19)){
-return refuse(validate27, instancePath+path61, 16);
+return refuse(validate27, instancePath+path67, 16);
 }
 }
 }
@@ -7933,7 +7992,7 @@ return errors === 0;
 
 export const params_assert = validate28;
 const schema38 = {"properties":{"name":0,"command":0,"path":0,"fact":0,"equals":0,"atLeast":0,"atMost":0,"contains":0,"warning":0,"hint":0}};
-const pattern66 = new RegExp("^[a-zA-Z]\\w*(\\.\\w+)*$", "u");
+const pattern65 = new RegExp("^[a-zA-Z]\\w*(\\.\\w+)*$", "u");
 
 function validate28(data, {instancePath=""}={}){
 let vErrors = null;
@@ -7983,11 +8042,11 @@ const _errs4 = errors;
 if(true){
 if(isArray(data1)){
 if(data1.length > 256){
-return refuse(validate28, instancePath+path83, 51);
+return refuse(validate28, instancePath+path89, 52);
 }
 else {
 if(data1.length < 1){
-return refuse(validate28, instancePath+path83, 41);
+return refuse(validate28, instancePath+path89, 42);
 }
 else {
 var valid1 = true;
@@ -7998,11 +8057,11 @@ const _errs6 = errors;
 if(true){
 if(isString(data2)){
 if(isLonger(data2, 65536)){
-return refuse(validate28, instancePath+path161 + i0, 27);
+return refuse(validate28, instancePath+path168 + i0, 27);
 }
 }
 else {
-return refuse(validate28, instancePath+path161 + i0, 1);
+return refuse(validate28, instancePath+path168 + i0, 1);
 }
 }
 var valid1 = _errs6 === errors;
@@ -8014,7 +8073,7 @@ break;
 }
 }
 else {
-return refuse(validate28, instancePath+path83, 14);
+return refuse(validate28, instancePath+path89, 14);
 }
 }
 var valid0 = _errs4 === errors;
@@ -8028,17 +8087,17 @@ let data3 = data.path;
 const _errs8 = errors;
 if(true){
 if(isString(data3)){
-if(!pattern46.test(data3)){
-return refuse(validate28, instancePath+path65, 71);
+if(!pattern45.test(data3)){
+return refuse(validate28, instancePath+path71, 71);
 }
 else {
 if(isLonger(data3, 4096)){
-return refuse(validate28, instancePath+path65, 34);
+return refuse(validate28, instancePath+path71, 34);
 }
 }
 }
 else {
-return refuse(validate28, instancePath+path65, 1);
+return refuse(validate28, instancePath+path71, 1);
 }
 }
 var valid0 = _errs8 === errors;
@@ -8052,17 +8111,17 @@ let data4 = data.fact;
 const _errs10 = errors;
 if(true){
 if(isString(data4)){
-if(!pattern66.test(data4)){
-return refuse(validate28, instancePath+path162, 90);
+if(!pattern65.test(data4)){
+return refuse(validate28, instancePath+path169, 90);
 }
 else {
 if(isLonger(data4, 256)){
-return refuse(validate28, instancePath+path162, 50);
+return refuse(validate28, instancePath+path169, 51);
 }
 }
 }
 else {
-return refuse(validate28, instancePath+path162, 1);
+return refuse(validate28, instancePath+path169, 1);
 }
 }
 var valid0 = _errs10 === errors;
@@ -8080,12 +8139,12 @@ const _errs14 = errors;
 if(true){
 if(isString(data5)){
 if(isLonger(data5, 4096)){
-vErrors = noted(vErrors, instancePath+path163, 34);
+vErrors = noted(vErrors, instancePath+path170, 34);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path163, 1);
+vErrors = noted(vErrors, instancePath+path170, 1);
 errors++;
 }
 }
@@ -8093,20 +8152,20 @@ var _valid0 = _errs14 === errors;
 valid2 = valid2 || _valid0;
 const _errs16 = errors;
 if(!(isNumber(data5))){
-vErrors = noted(vErrors, instancePath+path163, 17);
+vErrors = noted(vErrors, instancePath+path170, 17);
 errors++;
 }
 var _valid0 = _errs16 === errors;
 valid2 = valid2 || _valid0;
 const _errs18 = errors;
 if(typeof data5 !== "boolean"){
-vErrors = noted(vErrors, instancePath+path163, 28);
+vErrors = noted(vErrors, instancePath+path170, 28);
 errors++;
 }
 var _valid0 = _errs18 === errors;
 valid2 = valid2 || _valid0;
 if(!valid2){
-vErrors = noted(vErrors, instancePath+path163, 10);
+vErrors = noted(vErrors, instancePath+path170, 10);
 errors++;
 validate28.errors = vErrors;
 return false;
@@ -8132,7 +8191,7 @@ if(data.atLeast !== undefined){
 let data6 = data.atLeast;
 const _errs20 = errors;
 if(!(isNumber(data6))){
-return refuse(validate28, instancePath+path164, 17);
+return refuse(validate28, instancePath+path171, 17);
 }
 var valid0 = _errs20 === errors;
 }
@@ -8158,16 +8217,16 @@ const _errs24 = errors;
 if(true){
 if(isString(data8)){
 if(isLonger(data8, 4096)){
-return refuse(validate28, instancePath+path165, 34);
+return refuse(validate28, instancePath+path172, 34);
 }
 else {
 if(data8.length < 1){
-return refuse(validate28, instancePath+path165, 21);
+return refuse(validate28, instancePath+path172, 21);
 }
 }
 }
 else {
-return refuse(validate28, instancePath+path165, 1);
+return refuse(validate28, instancePath+path172, 1);
 }
 }
 var valid0 = _errs24 === errors;
@@ -8182,16 +8241,16 @@ const _errs26 = errors;
 if(true){
 if(isString(data9)){
 if(isLonger(data9, 500)){
-return refuse(validate28, instancePath+path166, 33);
+return refuse(validate28, instancePath+path173, 33);
 }
 else {
 if(data9.length < 1){
-return refuse(validate28, instancePath+path166, 21);
+return refuse(validate28, instancePath+path173, 21);
 }
 }
 }
 else {
-return refuse(validate28, instancePath+path166, 1);
+return refuse(validate28, instancePath+path173, 1);
 }
 }
 var valid0 = _errs26 === errors;
@@ -8206,16 +8265,16 @@ const _errs28 = errors;
 if(true){
 if(isString(data10)){
 if(isLonger(data10, 1024)){
-return refuse(validate28, instancePath+path167, 39);
+return refuse(validate28, instancePath+path174, 40);
 }
 else {
 if(data10.length < 1){
-return refuse(validate28, instancePath+path167, 21);
+return refuse(validate28, instancePath+path174, 21);
 }
 }
 }
 else {
-return refuse(validate28, instancePath+path167, 1);
+return refuse(validate28, instancePath+path174, 1);
 }
 }
 var valid0 = _errs28 === errors;
@@ -8245,9 +8304,9 @@ return errors === 0;
 
 export const params_authorizedKey = validate29;
 const schema39 = {};
-const pattern67 = new RegExp("^[A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?$", "u");
-const pattern68 = new RegExp("^\\s*(ssh-(?:ed25519|rsa|dss)|ecdsa-sha2-nistp(?:256|384|521)|sk-(?:ssh-ed25519|ecdsa-sha2-nistp256)@openssh\\.com)[ \\t]+(AAAA[A-Za-z0-9+/]+={0,2})(?:[ \\t]+([^\\n\\r]*\\S))?\\s*$", "u");
-const pattern69 = new RegExp("^[^\\n\\r]*\\S$", "u");
+const pattern66 = new RegExp("^[A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?$", "u");
+const pattern67 = new RegExp("^\\s*(ssh-(?:ed25519|rsa|dss)|ecdsa-sha2-nistp(?:256|384|521)|sk-(?:ssh-ed25519|ecdsa-sha2-nistp256)@openssh\\.com)[ \\t]+(AAAA[A-Za-z0-9+/]+={0,2})(?:[ \\t]+([^\\n\\r]*\\S))?\\s*$", "u");
+const pattern68 = new RegExp("^[^\\n\\r]*\\S$", "u");
 
 function validate29(data, {instancePath=""}={}){
 let vErrors = null;
@@ -8270,12 +8329,12 @@ if(data.user !== undefined){
 let data0 = data.user;
 if(true){
 if(isString(data0)){
-if(!pattern67.test(data0)){
-return refuse(validate29, instancePath+path168, 91);
+if(!pattern66.test(data0)){
+return refuse(validate29, instancePath+path175, 91);
 }
 }
 else {
-return refuse(validate29, instancePath+path168, 1);
+return refuse(validate29, instancePath+path175, 1);
 }
 }
 }
@@ -8286,17 +8345,17 @@ if(data.key !== undefined){
 let data1 = data.key;
 if(true){
 if(isString(data1)){
-if(!pattern68.test(data1)){
-return refuse(validate29, instancePath+path108, 92);
+if(!pattern67.test(data1)){
+return refuse(validate29, instancePath+path115, 92);
 }
 else {
 if(isLonger(data1, 20000)){
-return refuse(validate29, instancePath+path108, 93);
+return refuse(validate29, instancePath+path115, 93);
 }
 }
 }
 else {
-return refuse(validate29, instancePath+path108, 1);
+return refuse(validate29, instancePath+path115, 1);
 }
 }
 }
@@ -8307,17 +8366,17 @@ if(data.options !== undefined){
 let data2 = data.options;
 if(true){
 if(isString(data2)){
-if(!pattern69.test(data2)){
-return refuse(validate29, instancePath+path169, 94);
+if(!pattern68.test(data2)){
+return refuse(validate29, instancePath+path176, 94);
 }
 else {
 if(isLonger(data2, 5000)){
-return refuse(validate29, instancePath+path169, 95);
+return refuse(validate29, instancePath+path176, 95);
 }
 }
 }
 else {
-return refuse(validate29, instancePath+path169, 1);
+return refuse(validate29, instancePath+path176, 1);
 }
 }
 }
@@ -8342,7 +8401,7 @@ let data4 = data3.except;
 if(true){
 if(isArray(data4)){
 if(data4.length > 100){
-return refuse(validate29, instancePath+path170, 68);
+return refuse(validate29, instancePath+path177, 37);
 }
 else {
 const len0 = data4.length;
@@ -8350,17 +8409,17 @@ for(let i0=0; i0<len0; i0++){
 let data5 = data4[i0];
 if(true){
 if(isString(data5)){
-if(!pattern68.test(data5)){
-return refuse(validate29, instancePath+path171 + i0, 92);
+if(!pattern67.test(data5)){
+return refuse(validate29, instancePath+path178 + i0, 92);
 }
 else {
 if(isLonger(data5, 20000)){
-return refuse(validate29, instancePath+path171 + i0, 93);
+return refuse(validate29, instancePath+path178 + i0, 93);
 }
 }
 }
 else {
-return refuse(validate29, instancePath+path171 + i0, 1);
+return refuse(validate29, instancePath+path178 + i0, 1);
 }
 }
 if(!true){
@@ -8370,7 +8429,7 @@ break;
 }
 }
 else {
-return refuse(validate29, instancePath+path170, 14);
+return refuse(validate29, instancePath+path177, 14);
 }
 }
 }
@@ -8398,7 +8457,7 @@ return errors === 0;
 
 export const params_certificate = validate30;
 const schema40 = {"properties":{"path":0,"keyPath":0,"pair":0,"authority":0,"from":0,"trusted":0,"names":0,"usages":0,"keyType":0,"days":0,"renewDays":0,"ports":0,"owner":0,"group":0,"mode":0,"keyMode":0}};
-const pattern73 = new RegExp("^(\\*\\.)?[A-Za-z0-9_:]([A-Za-z0-9._:-]*[A-Za-z0-9])?$", "u");
+const pattern72 = new RegExp("^(\\*\\.)?[A-Za-z0-9_:]([A-Za-z0-9._:-]*[A-Za-z0-9])?$", "u");
 
 function validate30(data, {instancePath=""}={}){
 let vErrors = null;
@@ -8445,17 +8504,17 @@ if(data.path !== undefined){
 let data0 = data.path;
 if(true){
 if(isString(data0)){
-if(!pattern46.test(data0)){
-return refuse(validate30, instancePath+path65, 71);
+if(!pattern45.test(data0)){
+return refuse(validate30, instancePath+path71, 71);
 }
 else {
 if(isLonger(data0, 4096)){
-return refuse(validate30, instancePath+path65, 34);
+return refuse(validate30, instancePath+path71, 34);
 }
 }
 }
 else {
-return refuse(validate30, instancePath+path65, 1);
+return refuse(validate30, instancePath+path71, 1);
 }
 }
 }
@@ -8466,17 +8525,17 @@ if(data.keyPath !== undefined){
 let data1 = data.keyPath;
 if(true){
 if(isString(data1)){
-if(!pattern46.test(data1)){
-return refuse(validate30, instancePath+path172, 71);
+if(!pattern45.test(data1)){
+return refuse(validate30, instancePath+path179, 71);
 }
 else {
 if(isLonger(data1, 4096)){
-return refuse(validate30, instancePath+path172, 34);
+return refuse(validate30, instancePath+path179, 34);
 }
 }
 }
 else {
-return refuse(validate30, instancePath+path172, 1);
+return refuse(validate30, instancePath+path179, 1);
 }
 }
 }
@@ -8489,12 +8548,12 @@ if(true){
 if(isTable(data2)){
 let missing1;
 if(((data2.certificate === undefined) && (missing1 = "certificate")) || ((data2.key === undefined) && (missing1 = "key"))){
-return refuse(validate30, instancePath+path173, lacking(missing1));
+return refuse(validate30, instancePath+path180, lacking(missing1));
 }
 else {
 for(const key1 in data2){
 if(!((key1 === "certificate") || (key1 === "key"))){
-return refuse(validate30, instancePath+path173, 0);
+return refuse(validate30, instancePath+path180, 0);
 break;
 }
 }
@@ -8504,16 +8563,16 @@ let data3 = data2.certificate;
 if(true){
 if(isString(data3)){
 if(isLonger(data3, 100000)){
-return refuse(validate30, instancePath+path174, 96);
+return refuse(validate30, instancePath+path181, 96);
 }
 else {
 if(data3.length < 1){
-return refuse(validate30, instancePath+path174, 21);
+return refuse(validate30, instancePath+path181, 21);
 }
 }
 }
 else {
-return refuse(validate30, instancePath+path174, 1);
+return refuse(validate30, instancePath+path181, 1);
 }
 }
 }
@@ -8525,16 +8584,16 @@ let data4 = data2.key;
 if(true){
 if(isString(data4)){
 if(isLonger(data4, 100000)){
-return refuse(validate30, instancePath+path175, 96);
+return refuse(validate30, instancePath+path182, 96);
 }
 else {
 if(data4.length < 1){
-return refuse(validate30, instancePath+path175, 21);
+return refuse(validate30, instancePath+path182, 21);
 }
 }
 }
 else {
-return refuse(validate30, instancePath+path175, 1);
+return refuse(validate30, instancePath+path182, 1);
 }
 }
 }
@@ -8545,7 +8604,7 @@ else {
 }
 }
 else {
-return refuse(validate30, instancePath+path173, 18);
+return refuse(validate30, instancePath+path180, 18);
 }
 }
 }
@@ -8558,12 +8617,12 @@ if(true){
 if(isTable(data5)){
 let missing2;
 if(((data5.certificate === undefined) && (missing2 = "certificate")) || ((data5.key === undefined) && (missing2 = "key"))){
-return refuse(validate30, instancePath+path176, lacking(missing2));
+return refuse(validate30, instancePath+path183, lacking(missing2));
 }
 else {
 for(const key2 in data5){
 if(!((key2 === "certificate") || (key2 === "key"))){
-return refuse(validate30, instancePath+path176, 0);
+return refuse(validate30, instancePath+path183, 0);
 break;
 }
 }
@@ -8573,16 +8632,16 @@ let data6 = data5.certificate;
 if(true){
 if(isString(data6)){
 if(isLonger(data6, 100000)){
-return refuse(validate30, instancePath+path177, 96);
+return refuse(validate30, instancePath+path184, 96);
 }
 else {
 if(data6.length < 1){
-return refuse(validate30, instancePath+path177, 21);
+return refuse(validate30, instancePath+path184, 21);
 }
 }
 }
 else {
-return refuse(validate30, instancePath+path177, 1);
+return refuse(validate30, instancePath+path184, 1);
 }
 }
 }
@@ -8594,16 +8653,16 @@ let data7 = data5.key;
 if(true){
 if(isString(data7)){
 if(isLonger(data7, 100000)){
-return refuse(validate30, instancePath+path178, 96);
+return refuse(validate30, instancePath+path185, 96);
 }
 else {
 if(data7.length < 1){
-return refuse(validate30, instancePath+path178, 21);
+return refuse(validate30, instancePath+path185, 21);
 }
 }
 }
 else {
-return refuse(validate30, instancePath+path178, 1);
+return refuse(validate30, instancePath+path185, 1);
 }
 }
 }
@@ -8614,7 +8673,7 @@ else {
 }
 }
 else {
-return refuse(validate30, instancePath+path176, 18);
+return refuse(validate30, instancePath+path183, 18);
 }
 }
 }
@@ -8624,10 +8683,10 @@ if(true){
 if(data.from !== undefined){
 let data8 = data.from;
 if(!isString(data8)){
-return refuse(validate30, instancePath+path179, 1);
+return refuse(validate30, instancePath+path186, 1);
 }
 if("controller" !== data8){
-return refuse(validate30, instancePath+path179, 2);
+return refuse(validate30, instancePath+path186, 2);
 }
 }
 else {
@@ -8638,11 +8697,11 @@ let data9 = data.trusted;
 if(true){
 if(isString(data9)){
 if(isLonger(data9, 100000)){
-return refuse(validate30, instancePath+path149, 96);
+return refuse(validate30, instancePath+path156, 96);
 }
 }
 else {
-return refuse(validate30, instancePath+path149, 1);
+return refuse(validate30, instancePath+path156, 1);
 }
 }
 }
@@ -8653,7 +8712,7 @@ let data10 = data.names;
 if(true){
 if(isArray(data10)){
 if(data10.length > 100){
-return refuse(validate30, instancePath+path180, 68);
+return refuse(validate30, instancePath+path187, 37);
 }
 else {
 const len0 = data10.length;
@@ -8661,17 +8720,17 @@ for(let i0=0; i0<len0; i0++){
 let data11 = data10[i0];
 if(true){
 if(isString(data11)){
-if(!pattern73.test(data11)){
-return refuse(validate30, instancePath+path181 + i0, 97);
+if(!pattern72.test(data11)){
+return refuse(validate30, instancePath+path188 + i0, 97);
 }
 else {
 if(isLonger(data11, 253)){
-return refuse(validate30, instancePath+path181 + i0, 53);
+return refuse(validate30, instancePath+path188 + i0, 54);
 }
 }
 }
 else {
-return refuse(validate30, instancePath+path181 + i0, 1);
+return refuse(validate30, instancePath+path188 + i0, 1);
 }
 }
 if(!true){
@@ -8681,7 +8740,7 @@ break;
 }
 }
 else {
-return refuse(validate30, instancePath+path180, 14);
+return refuse(validate30, instancePath+path187, 14);
 }
 }
 if(true){
@@ -8689,17 +8748,17 @@ let data12 = data.usages;
 if(true){
 if(isArray(data12)){
 if(data12.length < 1){
-return refuse(validate30, instancePath+path182, 41);
+return refuse(validate30, instancePath+path189, 42);
 }
 else {
 const len1 = data12.length;
 for(let i1=0; i1<len1; i1++){
 let data13 = data12[i1];
 if(!isString(data13)){
-return refuse(validate30, instancePath+path183 + i1, 1);
+return refuse(validate30, instancePath+path190 + i1, 1);
 }
 if(!((data13 === "server") || (data13 === "client"))){
-return refuse(validate30, instancePath+path183 + i1, 49);
+return refuse(validate30, instancePath+path190 + i1, 50);
 }
 if(!true){
 break;
@@ -8708,30 +8767,30 @@ break;
 }
 }
 else {
-return refuse(validate30, instancePath+path182, 14);
+return refuse(validate30, instancePath+path189, 14);
 }
 }
 if(true){
 let data14 = data.keyType;
 if(!isString(data14)){
-return refuse(validate30, instancePath+path184, 1);
+return refuse(validate30, instancePath+path191, 1);
 }
 if(!(((data14 === "ec") || (data14 === "rsa")) || (data14 === "ed25519"))){
-return refuse(validate30, instancePath+path184, 49);
+return refuse(validate30, instancePath+path191, 50);
 }
 if(true){
 let data15 = data.days;
 if(!(isInteger(data15))){
-return refuse(validate30, instancePath+path185, 3);
+return refuse(validate30, instancePath+path192, 3);
 }
 if(true){
 if(isNumber(data15)){
 if(data15 > 3650 || isNaN(data15)){
-return refuse(validate30, instancePath+path185, 98);
+return refuse(validate30, instancePath+path192, 98);
 }
 else {
 if(data15 < 1 || isNaN(data15)){
-return refuse(validate30, instancePath+path185, 5);
+return refuse(validate30, instancePath+path192, 5);
 }
 }
 }
@@ -8740,16 +8799,16 @@ if(true){
 if(data.renewDays !== undefined){
 let data16 = data.renewDays;
 if(!(isInteger(data16))){
-return refuse(validate30, instancePath+path186, 3);
+return refuse(validate30, instancePath+path193, 3);
 }
 if(true){
 if(isNumber(data16)){
 if(data16 > 3649 || isNaN(data16)){
-return refuse(validate30, instancePath+path186, 99);
+return refuse(validate30, instancePath+path193, 99);
 }
 else {
 if(data16 < 1 || isNaN(data16)){
-return refuse(validate30, instancePath+path186, 5);
+return refuse(validate30, instancePath+path193, 5);
 }
 }
 }
@@ -8763,27 +8822,27 @@ let data17 = data.ports;
 if(true){
 if(isArray(data17)){
 if(data17.length > 16){
-return refuse(validate30, instancePath+path74, 37);
+return refuse(validate30, instancePath+path80, 38);
 }
 else {
 if(data17.length < 1){
-return refuse(validate30, instancePath+path74, 41);
+return refuse(validate30, instancePath+path80, 42);
 }
 else {
 const len2 = data17.length;
 for(let i2=0; i2<len2; i2++){
 let data18 = data17[i2];
 if(!(isInteger(data18))){
-return refuse(validate30, instancePath+path75 + i2, 3);
+return refuse(validate30, instancePath+path81 + i2, 3);
 }
 if(true){
 if(isNumber(data18)){
 if(data18 > 65535 || isNaN(data18)){
-return refuse(validate30, instancePath+path75 + i2, 43);
+return refuse(validate30, instancePath+path81 + i2, 44);
 }
 else {
 if(data18 < 1 || isNaN(data18)){
-return refuse(validate30, instancePath+path75 + i2, 5);
+return refuse(validate30, instancePath+path81 + i2, 5);
 }
 }
 }
@@ -8796,7 +8855,7 @@ break;
 }
 }
 else {
-return refuse(validate30, instancePath+path74, 14);
+return refuse(validate30, instancePath+path80, 14);
 }
 }
 }
@@ -8806,39 +8865,39 @@ if(true){
 let data19 = data.owner;
 if(true){
 if(isString(data19)){
-if(!pattern63.test(data19)){
-return refuse(validate30, instancePath+path158, 87);
+if(!pattern62.test(data19)){
+return refuse(validate30, instancePath+path165, 87);
 }
 }
 else {
-return refuse(validate30, instancePath+path158, 1);
+return refuse(validate30, instancePath+path165, 1);
 }
 }
 if(true){
 let data20 = data.group;
 if(true){
 if(isString(data20)){
-if(!pattern63.test(data20)){
-return refuse(validate30, instancePath+path72, 87);
+if(!pattern62.test(data20)){
+return refuse(validate30, instancePath+path78, 87);
 }
 }
 else {
-return refuse(validate30, instancePath+path72, 1);
+return refuse(validate30, instancePath+path78, 1);
 }
 }
 if(true){
 let data21 = data.mode;
 if(!(isInteger(data21))){
-return refuse(validate30, instancePath+path153, 3);
+return refuse(validate30, instancePath+path160, 3);
 }
 if(true){
 if(isNumber(data21)){
 if(data21 > 4095 || isNaN(data21)){
-return refuse(validate30, instancePath+path153, 84);
+return refuse(validate30, instancePath+path160, 84);
 }
 else {
 if(data21 < 0 || isNaN(data21)){
-return refuse(validate30, instancePath+path153, 7);
+return refuse(validate30, instancePath+path160, 7);
 }
 }
 }
@@ -8846,16 +8905,16 @@ return refuse(validate30, instancePath+path153, 7);
 if(true){
 let data22 = data.keyMode;
 if(!(isInteger(data22))){
-return refuse(validate30, instancePath+path187, 3);
+return refuse(validate30, instancePath+path194, 3);
 }
 if(true){
 if(isNumber(data22)){
 if(data22 > 4095 || isNaN(data22)){
-return refuse(validate30, instancePath+path187, 84);
+return refuse(validate30, instancePath+path194, 84);
 }
 else {
 if(data22 < 0 || isNaN(data22)){
-return refuse(validate30, instancePath+path187, 7);
+return refuse(validate30, instancePath+path194, 7);
 }
 }
 }
@@ -8888,9 +8947,9 @@ return errors === 0;
 
 export const params_command = validate31;
 const schema41 = {"properties":{"name":0,"argv":0,"unless":0,"runOn":0,"creates":0,"timeoutMs":0,"user":0,"directory":0,"environment":0,"tty":0,"changesNothing":0,"mayStop":0,"onInterrupted":0}};
-const pattern76 = new RegExp("^([a-z][a-z0-9-]{0,62}\\.)?[a-z][a-zA-Z0-9]{0,40}:.+$", "u");
-const pattern80 = new RegExp("^[A-Za-z_][A-Za-z0-9_]*$", "u");
-const pattern81 = new RegExp("^(\\*|[^\\s/]+\\.service|(tcp|udp)\\/[\\d*]+|container\\/\\S+)$", "u");
+const pattern75 = new RegExp("^([a-z][a-z0-9-]{0,62}\\.)?[a-z][a-zA-Z0-9]{0,40}:.+$", "u");
+const pattern79 = new RegExp("^[A-Za-z_][A-Za-z0-9_]*$", "u");
+const pattern80 = new RegExp("^(\\*|[^\\s/]+\\.service|(tcp|udp)\\/[\\d*]+|container\\/\\S+)$", "u");
 
 function validate31(data, {instancePath=""}={}){
 let vErrors = null;
@@ -8949,11 +9008,11 @@ const _errs4 = errors;
 if(true){
 if(isArray(data1)){
 if(data1.length > 256){
-return refuse(validate31, instancePath+path70, 51);
+return refuse(validate31, instancePath+path76, 52);
 }
 else {
 if(data1.length < 1){
-return refuse(validate31, instancePath+path70, 41);
+return refuse(validate31, instancePath+path76, 42);
 }
 else {
 var valid1 = true;
@@ -8964,11 +9023,11 @@ const _errs6 = errors;
 if(true){
 if(isString(data2)){
 if(isLonger(data2, 65536)){
-return refuse(validate31, instancePath+path71 + i0, 27);
+return refuse(validate31, instancePath+path77 + i0, 27);
 }
 }
 else {
-return refuse(validate31, instancePath+path71 + i0, 1);
+return refuse(validate31, instancePath+path77 + i0, 1);
 }
 }
 var valid1 = _errs6 === errors;
@@ -8980,7 +9039,7 @@ break;
 }
 }
 else {
-return refuse(validate31, instancePath+path70, 14);
+return refuse(validate31, instancePath+path76, 14);
 }
 }
 var valid0 = _errs4 === errors;
@@ -8995,11 +9054,11 @@ const _errs8 = errors;
 if(true){
 if(isArray(data3)){
 if(data3.length > 256){
-return refuse(validate31, instancePath+path188, 51);
+return refuse(validate31, instancePath+path195, 52);
 }
 else {
 if(data3.length < 1){
-return refuse(validate31, instancePath+path188, 41);
+return refuse(validate31, instancePath+path195, 42);
 }
 else {
 var valid2 = true;
@@ -9010,11 +9069,11 @@ const _errs10 = errors;
 if(true){
 if(isString(data4)){
 if(isLonger(data4, 65536)){
-return refuse(validate31, instancePath+path189 + i1, 27);
+return refuse(validate31, instancePath+path196 + i1, 27);
 }
 }
 else {
-return refuse(validate31, instancePath+path189 + i1, 1);
+return refuse(validate31, instancePath+path196 + i1, 1);
 }
 }
 var valid2 = _errs10 === errors;
@@ -9026,7 +9085,7 @@ break;
 }
 }
 else {
-return refuse(validate31, instancePath+path188, 14);
+return refuse(validate31, instancePath+path195, 14);
 }
 }
 var valid0 = _errs8 === errors;
@@ -9047,17 +9106,17 @@ let data6 = data5[i2];
 const _errs14 = errors;
 if(true){
 if(isString(data6)){
-if(!pattern76.test(data6)){
-return refuse(validate31, instancePath+path190 + i2, 100);
+if(!pattern75.test(data6)){
+return refuse(validate31, instancePath+path197 + i2, 100);
 }
 else {
 if(isLonger(data6, 4200)){
-return refuse(validate31, instancePath+path190 + i2, 69);
+return refuse(validate31, instancePath+path197 + i2, 69);
 }
 }
 }
 else {
-return refuse(validate31, instancePath+path190 + i2, 1);
+return refuse(validate31, instancePath+path197 + i2, 1);
 }
 }
 var valid3 = _errs14 === errors;
@@ -9081,17 +9140,17 @@ let data7 = data.creates;
 const _errs16 = errors;
 if(true){
 if(isString(data7)){
-if(!pattern46.test(data7)){
-return refuse(validate31, instancePath+path191, 71);
+if(!pattern45.test(data7)){
+return refuse(validate31, instancePath+path198, 71);
 }
 else {
 if(isLonger(data7, 4096)){
-return refuse(validate31, instancePath+path191, 34);
+return refuse(validate31, instancePath+path198, 34);
 }
 }
 }
 else {
-return refuse(validate31, instancePath+path191, 1);
+return refuse(validate31, instancePath+path198, 1);
 }
 }
 var valid0 = _errs16 === errors;
@@ -9103,16 +9162,16 @@ if(valid0){
 let data8 = data.timeoutMs;
 const _errs18 = errors;
 if(!(isInteger(data8))){
-return refuse(validate31, instancePath+path61, 3);
+return refuse(validate31, instancePath+path67, 3);
 }
 if(errors === _errs18){
 if(isNumber(data8)){
 if(data8 > 604800000 || isNaN(data8)){
-return refuse(validate31, instancePath+path61, 101);
+return refuse(validate31, instancePath+path67, 101);
 }
 else {
 if(data8 < 1000 || isNaN(data8)){
-return refuse(validate31, instancePath+path61, 16);
+return refuse(validate31, instancePath+path67, 16);
 }
 }
 }
@@ -9124,12 +9183,12 @@ let data9 = data.user;
 const _errs20 = errors;
 if(true){
 if(isString(data9)){
-if(!pattern63.test(data9)){
-return refuse(validate31, instancePath+path168, 87);
+if(!pattern62.test(data9)){
+return refuse(validate31, instancePath+path175, 87);
 }
 }
 else {
-return refuse(validate31, instancePath+path168, 1);
+return refuse(validate31, instancePath+path175, 1);
 }
 }
 var valid0 = _errs20 === errors;
@@ -9143,17 +9202,17 @@ let data10 = data.directory;
 const _errs22 = errors;
 if(true){
 if(isString(data10)){
-if(!pattern46.test(data10)){
-return refuse(validate31, instancePath+path192, 71);
+if(!pattern45.test(data10)){
+return refuse(validate31, instancePath+path199, 71);
 }
 else {
 if(isLonger(data10, 4096)){
-return refuse(validate31, instancePath+path192, 34);
+return refuse(validate31, instancePath+path199, 34);
 }
 }
 }
 else {
-return refuse(validate31, instancePath+path192, 1);
+return refuse(validate31, instancePath+path199, 1);
 }
 }
 var valid0 = _errs22 === errors;
@@ -9171,19 +9230,19 @@ for(const key1 in data11){
 const _errs26 = errors;
 if(true){
 if(isString(key1)){
-if(!pattern80.test(key1)){
-vErrors = noted(vErrors, instancePath+path193, 102);
+if(!pattern79.test(key1)){
+vErrors = noted(vErrors, instancePath+path200, 102);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path193, 1);
+vErrors = noted(vErrors, instancePath+path200, 1);
 errors++;
 }
 }
 var valid4 = _errs26 === errors;
 if(!valid4){
-vErrors = noted(vErrors, instancePath+path193, 64);
+vErrors = noted(vErrors, instancePath+path200, 65);
 errors++;
 validate31.errors = vErrors;
 return false;
@@ -9197,11 +9256,11 @@ const _errs29 = errors;
 if(true){
 if(isString(data12)){
 if(isLonger(data12, 65536)){
-return refuse(validate31, instancePath+path194 + key2.replace(/[~/]/g, escaped), 27);
+return refuse(validate31, instancePath+path201 + key2.replace(/[~/]/g, escaped), 27);
 }
 }
 else {
-return refuse(validate31, instancePath+path194 + key2.replace(/[~/]/g, escaped), 1);
+return refuse(validate31, instancePath+path201 + key2.replace(/[~/]/g, escaped), 1);
 }
 }
 var valid5 = _errs29 === errors;
@@ -9212,7 +9271,7 @@ break;
 }
 }
 else {
-return refuse(validate31, instancePath+path193, 18);
+return refuse(validate31, instancePath+path200, 18);
 }
 }
 var valid0 = _errs24 === errors;
@@ -9223,7 +9282,7 @@ var valid0 = true;
 if(valid0){
 const _errs31 = errors;
 if(typeof data.tty !== "boolean"){
-return refuse(validate31, instancePath+path84, 28);
+return refuse(validate31, instancePath+path90, 28);
 }
 var valid0 = _errs31 === errors;
 if(valid0){
@@ -9244,7 +9303,7 @@ const _errs35 = errors;
 if(true){
 if(isArray(data15)){
 if(data15.length > 256){
-return refuse(validate31, instancePath+path195, 51);
+return refuse(validate31, instancePath+path202, 52);
 }
 else {
 var valid6 = true;
@@ -9254,17 +9313,17 @@ let data16 = data15[i3];
 const _errs37 = errors;
 if(true){
 if(isString(data16)){
-if(!pattern81.test(data16)){
-return refuse(validate31, instancePath+path196 + i3, 103);
+if(!pattern80.test(data16)){
+return refuse(validate31, instancePath+path203 + i3, 103);
 }
 else {
 if(isLonger(data16, 300)){
-return refuse(validate31, instancePath+path196 + i3, 13);
+return refuse(validate31, instancePath+path203 + i3, 13);
 }
 }
 }
 else {
-return refuse(validate31, instancePath+path196 + i3, 1);
+return refuse(validate31, instancePath+path203 + i3, 1);
 }
 }
 var valid6 = _errs37 === errors;
@@ -9275,7 +9334,7 @@ break;
 }
 }
 else {
-return refuse(validate31, instancePath+path195, 14);
+return refuse(validate31, instancePath+path202, 14);
 }
 }
 var valid0 = _errs35 === errors;
@@ -9287,10 +9346,10 @@ if(valid0){
 let data17 = data.onInterrupted;
 const _errs39 = errors;
 if(!isString(data17)){
-return refuse(validate31, instancePath+path197, 1);
+return refuse(validate31, instancePath+path204, 1);
 }
 if(!((data17 === "rerun") || (data17 === "fail"))){
-return refuse(validate31, instancePath+path197, 49);
+return refuse(validate31, instancePath+path204, 50);
 }
 var valid0 = _errs39 === errors;
 }
@@ -9318,7 +9377,7 @@ return errors === 0;
 
 export const params_compose = validate32;
 const schema42 = {};
-const pattern82 = new RegExp("^[a-z0-9][a-z0-9_-]{0,62}$", "u");
+const pattern81 = new RegExp("^[a-z0-9][a-z0-9_-]{0,62}$", "u");
 
 function validate32(data, {instancePath=""}={}){
 let vErrors = null;
@@ -9349,7 +9408,7 @@ let data0 = data.name;
 const _errs2 = errors;
 if(true){
 if(isString(data0)){
-if(!pattern82.test(data0)){
+if(!pattern81.test(data0)){
 return refuse(validate32, instancePath+path22, 104);
 }
 }
@@ -9392,17 +9451,17 @@ let data2 = data.directory;
 const _errs6 = errors;
 if(true){
 if(isString(data2)){
-if(!pattern46.test(data2)){
-return refuse(validate32, instancePath+path192, 71);
+if(!pattern45.test(data2)){
+return refuse(validate32, instancePath+path199, 71);
 }
 else {
 if(isLonger(data2, 4096)){
-return refuse(validate32, instancePath+path192, 34);
+return refuse(validate32, instancePath+path199, 34);
 }
 }
 }
 else {
-return refuse(validate32, instancePath+path192, 1);
+return refuse(validate32, instancePath+path199, 1);
 }
 }
 var valid0 = _errs6 === errors;
@@ -9419,19 +9478,19 @@ for(const key1 in data3){
 const _errs10 = errors;
 if(true){
 if(isString(key1)){
-if(!pattern80.test(key1)){
-vErrors = noted(vErrors, instancePath+path193, 102);
+if(!pattern79.test(key1)){
+vErrors = noted(vErrors, instancePath+path200, 102);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path193, 1);
+vErrors = noted(vErrors, instancePath+path200, 1);
 errors++;
 }
 }
 var valid1 = _errs10 === errors;
 if(!valid1){
-vErrors = noted(vErrors, instancePath+path193, 64);
+vErrors = noted(vErrors, instancePath+path200, 65);
 errors++;
 validate32.errors = vErrors;
 return false;
@@ -9445,11 +9504,11 @@ const _errs13 = errors;
 if(true){
 if(isString(data4)){
 if(isLonger(data4, 65536)){
-return refuse(validate32, instancePath+path194 + key2.replace(/[~/]/g, escaped), 27);
+return refuse(validate32, instancePath+path201 + key2.replace(/[~/]/g, escaped), 27);
 }
 }
 else {
-return refuse(validate32, instancePath+path194 + key2.replace(/[~/]/g, escaped), 1);
+return refuse(validate32, instancePath+path201 + key2.replace(/[~/]/g, escaped), 1);
 }
 }
 var valid2 = _errs13 === errors;
@@ -9460,7 +9519,7 @@ break;
 }
 }
 else {
-return refuse(validate32, instancePath+path193, 18);
+return refuse(validate32, instancePath+path200, 18);
 }
 }
 var valid0 = _errs8 === errors;
@@ -9468,16 +9527,16 @@ if(valid0){
 let data5 = data.timeoutMs;
 const _errs15 = errors;
 if(!(isInteger(data5))){
-return refuse(validate32, instancePath+path61, 3);
+return refuse(validate32, instancePath+path67, 3);
 }
 if(errors === _errs15){
 if(isNumber(data5)){
 if(data5 > 86400000 || isNaN(data5)){
-return refuse(validate32, instancePath+path61, 57);
+return refuse(validate32, instancePath+path67, 58);
 }
 else {
 if(data5 < 1000 || isNaN(data5)){
-return refuse(validate32, instancePath+path61, 16);
+return refuse(validate32, instancePath+path67, 16);
 }
 }
 }
@@ -9500,13 +9559,13 @@ return errors === 0;
 
 export const params_container = validate33;
 const schema43 = {"properties":{"name":0,"image":0,"archive":0,"engine":0,"command":0,"environment":0,"ports":0,"volumes":0,"network":0,"user":0,"readOnly":0,"options":0,"after":0,"stopSeconds":0}};
-const pattern86 = new RegExp("^[a-z0-9][a-z0-9.-]*(:[0-9]+)?\\/[a-z0-9._/-]+(:[A-Za-z0-9._-]+)?@sha256:[0-9a-f]{64}$", "u");
-const pattern89 = new RegExp("^[^\\n\\r\\0]*$", "u");
-const pattern93 = new RegExp("^([0-9a-f.:[\\]]+:)?[0-9]{1,5}:[0-9]{1,5}(\\/(tcp|udp))?$", "u");
-const pattern95 = new RegExp("^\\/[^:]*:\\/[^:]*(:[a-zA-Z,]+)?$", "u");
-const pattern97 = new RegExp("^[a-z0-9][a-z0-9_.:-]*$", "u");
-const pattern99 = new RegExp("^[A-Za-z0-9_][A-Za-z0-9_.-]*(:[A-Za-z0-9_][A-Za-z0-9_.-]*)?$", "u");
-const pattern102 = new RegExp("^[A-Za-z0-9:_.\\\\@-]+$", "u");
+const pattern85 = new RegExp("^[a-z0-9][a-z0-9.-]*(:[0-9]+)?\\/[a-z0-9._/-]+(:[A-Za-z0-9._-]+)?@sha256:[0-9a-f]{64}$", "u");
+const pattern88 = new RegExp("^[^\\n\\r\\0]*$", "u");
+const pattern92 = new RegExp("^([0-9a-f.:[\\]]+:)?[0-9]{1,5}:[0-9]{1,5}(\\/(tcp|udp))?$", "u");
+const pattern94 = new RegExp("^\\/[^:]*:\\/[^:]*(:[a-zA-Z,]+)?$", "u");
+const pattern96 = new RegExp("^[a-z0-9][a-z0-9_.:-]*$", "u");
+const pattern98 = new RegExp("^[A-Za-z0-9_][A-Za-z0-9_.-]*(:[A-Za-z0-9_][A-Za-z0-9_.-]*)?$", "u");
+const pattern101 = new RegExp("^[A-Za-z0-9:_.\\\\@-]+$", "u");
 
 function validate33(data, {instancePath=""}={}){
 let vErrors = null;
@@ -9558,7 +9617,7 @@ let data0 = data.name;
 const _errs2 = errors;
 if(true){
 if(isString(data0)){
-if(!pattern82.test(data0)){
+if(!pattern81.test(data0)){
 return refuse(validate33, instancePath+path22, 104);
 }
 }
@@ -9577,17 +9636,17 @@ let data1 = data.image;
 const _errs4 = errors;
 if(true){
 if(isString(data1)){
-if(!pattern86.test(data1)){
-return refuse(validate33, instancePath+path198, 105);
+if(!pattern85.test(data1)){
+return refuse(validate33, instancePath+path205, 105);
 }
 else {
 if(isLonger(data1, 1024)){
-return refuse(validate33, instancePath+path198, 39);
+return refuse(validate33, instancePath+path205, 40);
 }
 }
 }
 else {
-return refuse(validate33, instancePath+path198, 1);
+return refuse(validate33, instancePath+path205, 1);
 }
 }
 var valid0 = _errs4 === errors;
@@ -9603,13 +9662,13 @@ if(true){
 if(isTable(data2)){
 let missing1;
 if((data2.sha256 === undefined) && (missing1 = "sha256")){
-return refuse(validate33, instancePath+path199, lacking(missing1));
+return refuse(validate33, instancePath+path206, lacking(missing1));
 }
 else {
 const _errs8 = errors;
 for(const key1 in data2){
 if(!((key1 === "sha256") || (key1 === "id"))){
-return refuse(validate33, instancePath+path199, 0);
+return refuse(validate33, instancePath+path206, 0);
 break;
 }
 }
@@ -9620,11 +9679,11 @@ const _errs9 = errors;
 if(true){
 if(isString(data3)){
 if(!pattern5.test(data3)){
-return refuse(validate33, instancePath+path200, 8);
+return refuse(validate33, instancePath+path207, 8);
 }
 }
 else {
-return refuse(validate33, instancePath+path200, 1);
+return refuse(validate33, instancePath+path207, 1);
 }
 }
 var valid1 = _errs9 === errors;
@@ -9639,11 +9698,11 @@ const _errs11 = errors;
 if(true){
 if(isString(data4)){
 if(!pattern5.test(data4)){
-return refuse(validate33, instancePath+path201, 8);
+return refuse(validate33, instancePath+path208, 8);
 }
 }
 else {
-return refuse(validate33, instancePath+path201, 1);
+return refuse(validate33, instancePath+path208, 1);
 }
 }
 var valid1 = _errs11 === errors;
@@ -9656,7 +9715,7 @@ var valid1 = true;
 }
 }
 else {
-return refuse(validate33, instancePath+path199, 18);
+return refuse(validate33, instancePath+path206, 18);
 }
 }
 var valid0 = _errs6 === errors;
@@ -9668,10 +9727,10 @@ if(valid0){
 let data5 = data.engine;
 const _errs13 = errors;
 if(!isString(data5)){
-return refuse(validate33, instancePath+path202, 1);
+return refuse(validate33, instancePath+path209, 1);
 }
 if(!((data5 === "podman") || (data5 === "docker"))){
-return refuse(validate33, instancePath+path202, 49);
+return refuse(validate33, instancePath+path209, 50);
 }
 var valid0 = _errs13 === errors;
 if(valid0){
@@ -9680,7 +9739,7 @@ const _errs15 = errors;
 if(true){
 if(isArray(data6)){
 if(data6.length > 256){
-return refuse(validate33, instancePath+path83, 51);
+return refuse(validate33, instancePath+path89, 52);
 }
 else {
 var valid2 = true;
@@ -9690,17 +9749,17 @@ let data7 = data6[i0];
 const _errs17 = errors;
 if(true){
 if(isString(data7)){
-if(!pattern89.test(data7)){
-return refuse(validate33, instancePath+path161 + i0, 106);
+if(!pattern88.test(data7)){
+return refuse(validate33, instancePath+path168 + i0, 106);
 }
 else {
 if(isLonger(data7, 4096)){
-return refuse(validate33, instancePath+path161 + i0, 34);
+return refuse(validate33, instancePath+path168 + i0, 34);
 }
 }
 }
 else {
-return refuse(validate33, instancePath+path161 + i0, 1);
+return refuse(validate33, instancePath+path168 + i0, 1);
 }
 }
 var valid2 = _errs17 === errors;
@@ -9711,7 +9770,7 @@ break;
 }
 }
 else {
-return refuse(validate33, instancePath+path83, 14);
+return refuse(validate33, instancePath+path89, 14);
 }
 }
 var valid0 = _errs15 === errors;
@@ -9724,19 +9783,19 @@ for(const key2 in data8){
 const _errs21 = errors;
 if(true){
 if(isString(key2)){
-if(!pattern80.test(key2)){
-vErrors = noted(vErrors, instancePath+path193, 102);
+if(!pattern79.test(key2)){
+vErrors = noted(vErrors, instancePath+path200, 102);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path193, 1);
+vErrors = noted(vErrors, instancePath+path200, 1);
 errors++;
 }
 }
 var valid3 = _errs21 === errors;
 if(!valid3){
-vErrors = noted(vErrors, instancePath+path193, 64);
+vErrors = noted(vErrors, instancePath+path200, 65);
 errors++;
 validate33.errors = vErrors;
 return false;
@@ -9749,17 +9808,17 @@ let data9 = data8[key3];
 const _errs24 = errors;
 if(true){
 if(isString(data9)){
-if(!pattern89.test(data9)){
-return refuse(validate33, instancePath+path194 + key3.replace(/[~/]/g, escaped), 106);
+if(!pattern88.test(data9)){
+return refuse(validate33, instancePath+path201 + key3.replace(/[~/]/g, escaped), 106);
 }
 else {
 if(isLonger(data9, 32768)){
-return refuse(validate33, instancePath+path194 + key3.replace(/[~/]/g, escaped), 19);
+return refuse(validate33, instancePath+path201 + key3.replace(/[~/]/g, escaped), 19);
 }
 }
 }
 else {
-return refuse(validate33, instancePath+path194 + key3.replace(/[~/]/g, escaped), 1);
+return refuse(validate33, instancePath+path201 + key3.replace(/[~/]/g, escaped), 1);
 }
 }
 var valid4 = _errs24 === errors;
@@ -9770,7 +9829,7 @@ break;
 }
 }
 else {
-return refuse(validate33, instancePath+path193, 18);
+return refuse(validate33, instancePath+path200, 18);
 }
 }
 var valid0 = _errs19 === errors;
@@ -9780,7 +9839,7 @@ const _errs26 = errors;
 if(true){
 if(isArray(data10)){
 if(data10.length > 100){
-return refuse(validate33, instancePath+path74, 68);
+return refuse(validate33, instancePath+path80, 37);
 }
 else {
 var valid5 = true;
@@ -9790,16 +9849,16 @@ let data11 = data10[i1];
 const _errs28 = errors;
 const _errs30 = errors;
 if(isString(data11)){
-if(!pattern89.test(data11)){
-return refuse(validate33, instancePath+path75 + i1, 106);
+if(!pattern88.test(data11)){
+return refuse(validate33, instancePath+path81 + i1, 106);
 }
 }
 var valid6 = _errs30 === errors;
 if(valid6){
 const _errs31 = errors;
 if(isString(data11)){
-if(!pattern93.test(data11)){
-return refuse(validate33, instancePath+path75 + i1, 107);
+if(!pattern92.test(data11)){
+return refuse(validate33, instancePath+path81 + i1, 107);
 }
 }
 var valid6 = _errs31 === errors;
@@ -9807,11 +9866,11 @@ var valid6 = _errs31 === errors;
 if(errors === _errs28){
 if(isString(data11)){
 if(isLonger(data11, 4096)){
-return refuse(validate33, instancePath+path75 + i1, 34);
+return refuse(validate33, instancePath+path81 + i1, 34);
 }
 }
 else {
-return refuse(validate33, instancePath+path75 + i1, 1);
+return refuse(validate33, instancePath+path81 + i1, 1);
 }
 }
 var valid5 = _errs28 === errors;
@@ -9822,7 +9881,7 @@ break;
 }
 }
 else {
-return refuse(validate33, instancePath+path74, 14);
+return refuse(validate33, instancePath+path80, 14);
 }
 }
 var valid0 = _errs26 === errors;
@@ -9832,7 +9891,7 @@ const _errs32 = errors;
 if(true){
 if(isArray(data12)){
 if(data12.length > 100){
-return refuse(validate33, instancePath+path203, 68);
+return refuse(validate33, instancePath+path210, 37);
 }
 else {
 var valid7 = true;
@@ -9842,16 +9901,16 @@ let data13 = data12[i2];
 const _errs34 = errors;
 const _errs36 = errors;
 if(isString(data13)){
-if(!pattern89.test(data13)){
-return refuse(validate33, instancePath+path204 + i2, 106);
+if(!pattern88.test(data13)){
+return refuse(validate33, instancePath+path211 + i2, 106);
 }
 }
 var valid8 = _errs36 === errors;
 if(valid8){
 const _errs37 = errors;
 if(isString(data13)){
-if(!pattern95.test(data13)){
-return refuse(validate33, instancePath+path204 + i2, 108);
+if(!pattern94.test(data13)){
+return refuse(validate33, instancePath+path211 + i2, 108);
 }
 }
 var valid8 = _errs37 === errors;
@@ -9859,11 +9918,11 @@ var valid8 = _errs37 === errors;
 if(errors === _errs34){
 if(isString(data13)){
 if(isLonger(data13, 4096)){
-return refuse(validate33, instancePath+path204 + i2, 34);
+return refuse(validate33, instancePath+path211 + i2, 34);
 }
 }
 else {
-return refuse(validate33, instancePath+path204 + i2, 1);
+return refuse(validate33, instancePath+path211 + i2, 1);
 }
 }
 var valid7 = _errs34 === errors;
@@ -9874,7 +9933,7 @@ break;
 }
 }
 else {
-return refuse(validate33, instancePath+path203, 14);
+return refuse(validate33, instancePath+path210, 14);
 }
 }
 var valid0 = _errs32 === errors;
@@ -9884,16 +9943,16 @@ let data14 = data.network;
 const _errs38 = errors;
 const _errs40 = errors;
 if(isString(data14)){
-if(!pattern89.test(data14)){
-return refuse(validate33, instancePath+path205, 106);
+if(!pattern88.test(data14)){
+return refuse(validate33, instancePath+path212, 106);
 }
 }
 var valid9 = _errs40 === errors;
 if(valid9){
 const _errs41 = errors;
 if(isString(data14)){
-if(!pattern97.test(data14)){
-return refuse(validate33, instancePath+path205, 109);
+if(!pattern96.test(data14)){
+return refuse(validate33, instancePath+path212, 109);
 }
 }
 var valid9 = _errs41 === errors;
@@ -9901,11 +9960,11 @@ var valid9 = _errs41 === errors;
 if(errors === _errs38){
 if(isString(data14)){
 if(isLonger(data14, 4096)){
-return refuse(validate33, instancePath+path205, 34);
+return refuse(validate33, instancePath+path212, 34);
 }
 }
 else {
-return refuse(validate33, instancePath+path205, 1);
+return refuse(validate33, instancePath+path212, 1);
 }
 }
 var valid0 = _errs38 === errors;
@@ -9919,16 +9978,16 @@ let data15 = data.user;
 const _errs42 = errors;
 const _errs44 = errors;
 if(isString(data15)){
-if(!pattern89.test(data15)){
-return refuse(validate33, instancePath+path168, 106);
+if(!pattern88.test(data15)){
+return refuse(validate33, instancePath+path175, 106);
 }
 }
 var valid10 = _errs44 === errors;
 if(valid10){
 const _errs45 = errors;
 if(isString(data15)){
-if(!pattern99.test(data15)){
-return refuse(validate33, instancePath+path168, 110);
+if(!pattern98.test(data15)){
+return refuse(validate33, instancePath+path175, 110);
 }
 }
 var valid10 = _errs45 === errors;
@@ -9936,11 +9995,11 @@ var valid10 = _errs45 === errors;
 if(errors === _errs42){
 if(isString(data15)){
 if(isLonger(data15, 4096)){
-return refuse(validate33, instancePath+path168, 34);
+return refuse(validate33, instancePath+path175, 34);
 }
 }
 else {
-return refuse(validate33, instancePath+path168, 1);
+return refuse(validate33, instancePath+path175, 1);
 }
 }
 var valid0 = _errs42 === errors;
@@ -9960,7 +10019,7 @@ const _errs48 = errors;
 if(true){
 if(isArray(data17)){
 if(data17.length > 100){
-return refuse(validate33, instancePath+path169, 68);
+return refuse(validate33, instancePath+path176, 37);
 }
 else {
 var valid11 = true;
@@ -9970,17 +10029,17 @@ let data18 = data17[i3];
 const _errs50 = errors;
 if(true){
 if(isString(data18)){
-if(!pattern89.test(data18)){
-return refuse(validate33, instancePath+path206 + i3, 106);
+if(!pattern88.test(data18)){
+return refuse(validate33, instancePath+path213 + i3, 106);
 }
 else {
 if(isLonger(data18, 4096)){
-return refuse(validate33, instancePath+path206 + i3, 34);
+return refuse(validate33, instancePath+path213 + i3, 34);
 }
 }
 }
 else {
-return refuse(validate33, instancePath+path206 + i3, 1);
+return refuse(validate33, instancePath+path213 + i3, 1);
 }
 }
 var valid11 = _errs50 === errors;
@@ -9991,7 +10050,7 @@ break;
 }
 }
 else {
-return refuse(validate33, instancePath+path169, 14);
+return refuse(validate33, instancePath+path176, 14);
 }
 }
 var valid0 = _errs48 === errors;
@@ -10001,7 +10060,7 @@ const _errs52 = errors;
 if(true){
 if(isArray(data19)){
 if(data19.length > 50){
-return refuse(validate33, instancePath+path207, 78);
+return refuse(validate33, instancePath+path214, 78);
 }
 else {
 var valid12 = true;
@@ -10011,16 +10070,16 @@ let data20 = data19[i4];
 const _errs54 = errors;
 const _errs56 = errors;
 if(isString(data20)){
-if(!pattern89.test(data20)){
-return refuse(validate33, instancePath+path208 + i4, 106);
+if(!pattern88.test(data20)){
+return refuse(validate33, instancePath+path215 + i4, 106);
 }
 }
 var valid13 = _errs56 === errors;
 if(valid13){
 const _errs57 = errors;
 if(isString(data20)){
-if(!pattern102.test(data20)){
-return refuse(validate33, instancePath+path208 + i4, 111);
+if(!pattern101.test(data20)){
+return refuse(validate33, instancePath+path215 + i4, 111);
 }
 }
 var valid13 = _errs57 === errors;
@@ -10028,11 +10087,11 @@ var valid13 = _errs57 === errors;
 if(errors === _errs54){
 if(isString(data20)){
 if(isLonger(data20, 4096)){
-return refuse(validate33, instancePath+path208 + i4, 34);
+return refuse(validate33, instancePath+path215 + i4, 34);
 }
 }
 else {
-return refuse(validate33, instancePath+path208 + i4, 1);
+return refuse(validate33, instancePath+path215 + i4, 1);
 }
 }
 var valid12 = _errs54 === errors;
@@ -10043,7 +10102,7 @@ break;
 }
 }
 else {
-return refuse(validate33, instancePath+path207, 14);
+return refuse(validate33, instancePath+path214, 14);
 }
 }
 var valid0 = _errs52 === errors;
@@ -10051,16 +10110,16 @@ if(valid0){
 let data21 = data.stopSeconds;
 const _errs58 = errors;
 if(!(isInteger(data21))){
-return refuse(validate33, instancePath+path209, 3);
+return refuse(validate33, instancePath+path216, 3);
 }
 if(errors === _errs58){
 if(isNumber(data21)){
 if(data21 > 86400 || isNaN(data21)){
-return refuse(validate33, instancePath+path209, 112);
+return refuse(validate33, instancePath+path216, 112);
 }
 else {
 if(data21 < 1 || isNaN(data21)){
-return refuse(validate33, instancePath+path209, 5);
+return refuse(validate33, instancePath+path216, 5);
 }
 }
 }
@@ -10092,8 +10151,8 @@ return errors === 0;
 
 export const params_cron = validate34;
 const schema44 = {};
-const pattern103 = new RegExp("^[A-Za-z0-9_-]+$", "u");
-const pattern105 = new RegExp("^[^\\n\\r]*$", "u");
+const pattern102 = new RegExp("^[A-Za-z0-9_-]+$", "u");
+const pattern104 = new RegExp("^[^\\n\\r]*$", "u");
 
 function validate34(data, {instancePath=""}={}){
 let vErrors = null;
@@ -10121,7 +10180,7 @@ let data0 = data.name;
 const _errs2 = errors;
 if(true){
 if(isString(data0)){
-if(!pattern103.test(data0)){
+if(!pattern102.test(data0)){
 return refuse(validate34, instancePath+path22, 113);
 }
 else {
@@ -10146,11 +10205,11 @@ const _errs4 = errors;
 if(true){
 if(isString(data1)){
 if(isLonger(data1, 200)){
-return refuse(validate34, instancePath+path210, 25);
+return refuse(validate34, instancePath+path217, 25);
 }
 }
 else {
-return refuse(validate34, instancePath+path210, 1);
+return refuse(validate34, instancePath+path217, 1);
 }
 }
 var valid0 = _errs4 === errors;
@@ -10163,12 +10222,12 @@ let data2 = data.user;
 const _errs6 = errors;
 if(true){
 if(isString(data2)){
-if(!pattern67.test(data2)){
-return refuse(validate34, instancePath+path168, 91);
+if(!pattern66.test(data2)){
+return refuse(validate34, instancePath+path175, 91);
 }
 }
 else {
-return refuse(validate34, instancePath+path168, 1);
+return refuse(validate34, instancePath+path175, 1);
 }
 }
 var valid0 = _errs6 === errors;
@@ -10178,22 +10237,22 @@ let data3 = data.command;
 const _errs8 = errors;
 if(true){
 if(isString(data3)){
-if(!pattern105.test(data3)){
-return refuse(validate34, instancePath+path83, 114);
+if(!pattern104.test(data3)){
+return refuse(validate34, instancePath+path89, 114);
 }
 else {
 if(isLonger(data3, 5000)){
-return refuse(validate34, instancePath+path83, 95);
+return refuse(validate34, instancePath+path89, 95);
 }
 else {
 if(data3.length < 1){
-return refuse(validate34, instancePath+path83, 21);
+return refuse(validate34, instancePath+path89, 21);
 }
 }
 }
 }
 else {
-return refuse(validate34, instancePath+path83, 1);
+return refuse(validate34, instancePath+path89, 1);
 }
 }
 var valid0 = _errs8 === errors;
@@ -10211,19 +10270,19 @@ for(const key1 in data4){
 const _errs12 = errors;
 if(true){
 if(isString(key1)){
-if(!pattern80.test(key1)){
-vErrors = noted(vErrors, instancePath+path193, 102);
+if(!pattern79.test(key1)){
+vErrors = noted(vErrors, instancePath+path200, 102);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path193, 1);
+vErrors = noted(vErrors, instancePath+path200, 1);
 errors++;
 }
 }
 var valid1 = _errs12 === errors;
 if(!valid1){
-vErrors = noted(vErrors, instancePath+path193, 64);
+vErrors = noted(vErrors, instancePath+path200, 65);
 errors++;
 validate34.errors = vErrors;
 return false;
@@ -10236,17 +10295,17 @@ let data5 = data4[key2];
 const _errs15 = errors;
 if(true){
 if(isString(data5)){
-if(!pattern105.test(data5)){
-return refuse(validate34, instancePath+path194 + key2.replace(/[~/]/g, escaped), 114);
+if(!pattern104.test(data5)){
+return refuse(validate34, instancePath+path201 + key2.replace(/[~/]/g, escaped), 114);
 }
 else {
 if(isLonger(data5, 1000)){
-return refuse(validate34, instancePath+path194 + key2.replace(/[~/]/g, escaped), 115);
+return refuse(validate34, instancePath+path201 + key2.replace(/[~/]/g, escaped), 115);
 }
 }
 }
 else {
-return refuse(validate34, instancePath+path194 + key2.replace(/[~/]/g, escaped), 1);
+return refuse(validate34, instancePath+path201 + key2.replace(/[~/]/g, escaped), 1);
 }
 }
 var valid2 = _errs15 === errors;
@@ -10257,7 +10316,7 @@ break;
 }
 }
 else {
-return refuse(validate34, instancePath+path193, 18);
+return refuse(validate34, instancePath+path200, 18);
 }
 }
 var valid0 = _errs10 === errors;
@@ -10304,17 +10363,17 @@ if(data.path !== undefined){
 let data0 = data.path;
 if(true){
 if(isString(data0)){
-if(!pattern46.test(data0)){
-return refuse(validate35, instancePath+path65, 71);
+if(!pattern45.test(data0)){
+return refuse(validate35, instancePath+path71, 71);
 }
 else {
 if(isLonger(data0, 4096)){
-return refuse(validate35, instancePath+path65, 34);
+return refuse(validate35, instancePath+path71, 34);
 }
 }
 }
 else {
-return refuse(validate35, instancePath+path65, 1);
+return refuse(validate35, instancePath+path71, 1);
 }
 }
 }
@@ -10325,12 +10384,12 @@ if(data.owner !== undefined){
 let data1 = data.owner;
 if(true){
 if(isString(data1)){
-if(!pattern63.test(data1)){
-return refuse(validate35, instancePath+path158, 87);
+if(!pattern62.test(data1)){
+return refuse(validate35, instancePath+path165, 87);
 }
 }
 else {
-return refuse(validate35, instancePath+path158, 1);
+return refuse(validate35, instancePath+path165, 1);
 }
 }
 }
@@ -10341,12 +10400,12 @@ if(data.group !== undefined){
 let data2 = data.group;
 if(true){
 if(isString(data2)){
-if(!pattern63.test(data2)){
-return refuse(validate35, instancePath+path72, 87);
+if(!pattern62.test(data2)){
+return refuse(validate35, instancePath+path78, 87);
 }
 }
 else {
-return refuse(validate35, instancePath+path72, 1);
+return refuse(validate35, instancePath+path78, 1);
 }
 }
 }
@@ -10356,16 +10415,16 @@ if(true){
 if(data.mode !== undefined){
 let data3 = data.mode;
 if(!(isInteger(data3))){
-return refuse(validate35, instancePath+path153, 3);
+return refuse(validate35, instancePath+path160, 3);
 }
 if(true){
 if(isNumber(data3)){
 if(data3 > 4095 || isNaN(data3)){
-return refuse(validate35, instancePath+path153, 84);
+return refuse(validate35, instancePath+path160, 84);
 }
 else {
 if(data3 < 0 || isNaN(data3)){
-return refuse(validate35, instancePath+path153, 7);
+return refuse(validate35, instancePath+path160, 7);
 }
 }
 }
@@ -10398,7 +10457,7 @@ return errors === 0;
 
 export const params_dnfModule = validate36;
 const schema46 = {};
-const pattern111 = new RegExp("^[A-Za-z0-9][\\w.+-]{0,63}$", "u");
+const pattern110 = new RegExp("^[A-Za-z0-9][\\w.+-]{0,63}$", "u");
 
 function validate36(data, {instancePath=""}={}){
 let vErrors = null;
@@ -10423,7 +10482,7 @@ let data0 = data.name;
 const _errs2 = errors;
 if(true){
 if(isString(data0)){
-if(!pattern111.test(data0)){
+if(!pattern110.test(data0)){
 return refuse(validate36, instancePath+path22, 116);
 }
 }
@@ -10445,13 +10504,13 @@ let valid1 = false;
 const _errs6 = errors;
 if(true){
 if(isString(data1)){
-if(!pattern111.test(data1)){
-vErrors = noted(vErrors, instancePath+path89, 116);
+if(!pattern110.test(data1)){
+vErrors = noted(vErrors, instancePath+path95, 116);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path89, 1);
+vErrors = noted(vErrors, instancePath+path95, 1);
 errors++;
 }
 }
@@ -10459,17 +10518,17 @@ var _valid0 = _errs6 === errors;
 valid1 = valid1 || _valid0;
 const _errs8 = errors;
 if(typeof data1 !== "boolean"){
-vErrors = noted(vErrors, instancePath+path89, 28);
+vErrors = noted(vErrors, instancePath+path95, 28);
 errors++;
 }
 if(false !== data1){
-vErrors = noted(vErrors, instancePath+path89, 2);
+vErrors = noted(vErrors, instancePath+path95, 2);
 errors++;
 }
 var _valid0 = _errs8 === errors;
 valid1 = valid1 || _valid0;
 if(!valid1){
-vErrors = noted(vErrors, instancePath+path89, 10);
+vErrors = noted(vErrors, instancePath+path95, 10);
 errors++;
 validate36.errors = vErrors;
 return false;
@@ -10504,8 +10563,8 @@ return errors === 0;
 
 export const params_dnfRepository = validate37;
 const schema47 = {"properties":{"name":0,"urls":0,"metalink":0,"mirrorlist":0,"key":0,"keyFile":0,"trusted":0,"signedMetadata":0,"priority":0,"moduleHotfixes":0}};
-const pattern113 = new RegExp("^[A-Za-z0-9][\\w.-]{0,63}$", "u");
-const pattern114 = new RegExp("^(https?:\\/\\/[^\\s/@,]+(\\/[^\\s,]*)?|file:\\/\\/\\/[^\\s,]*)$", "u");
+const pattern112 = new RegExp("^[A-Za-z0-9][\\w.-]{0,63}$", "u");
+const pattern113 = new RegExp("^(https?:\\/\\/[^\\s/@,]+(\\/[^\\s,]*)?|file:\\/\\/\\/[^\\s,]*)$", "u");
 
 function validate37(data, {instancePath=""}={}){
 let vErrors = null;
@@ -10537,7 +10596,7 @@ if(data.name !== undefined){
 let data0 = data.name;
 if(true){
 if(isString(data0)){
-if(!pattern113.test(data0)){
+if(!pattern112.test(data0)){
 return refuse(validate37, instancePath+path22, 117);
 }
 }
@@ -10554,11 +10613,11 @@ let data1 = data.urls;
 if(true){
 if(isArray(data1)){
 if(data1.length > 20){
-return refuse(validate37, instancePath+path211, 75);
+return refuse(validate37, instancePath+path218, 75);
 }
 else {
 if(data1.length < 1){
-return refuse(validate37, instancePath+path211, 41);
+return refuse(validate37, instancePath+path218, 42);
 }
 else {
 const len0 = data1.length;
@@ -10566,17 +10625,17 @@ for(let i0=0; i0<len0; i0++){
 let data2 = data1[i0];
 if(true){
 if(isString(data2)){
-if(!pattern114.test(data2)){
-return refuse(validate37, instancePath+path212 + i0, 118);
+if(!pattern113.test(data2)){
+return refuse(validate37, instancePath+path219 + i0, 118);
 }
 else {
 if(isLonger(data2, 1024)){
-return refuse(validate37, instancePath+path212 + i0, 39);
+return refuse(validate37, instancePath+path219 + i0, 40);
 }
 }
 }
 else {
-return refuse(validate37, instancePath+path212 + i0, 1);
+return refuse(validate37, instancePath+path219 + i0, 1);
 }
 }
 if(!true){
@@ -10587,7 +10646,7 @@ break;
 }
 }
 else {
-return refuse(validate37, instancePath+path211, 14);
+return refuse(validate37, instancePath+path218, 14);
 }
 }
 }
@@ -10598,17 +10657,17 @@ if(data.metalink !== undefined){
 let data3 = data.metalink;
 if(true){
 if(isString(data3)){
-if(!pattern114.test(data3)){
-return refuse(validate37, instancePath+path213, 118);
+if(!pattern113.test(data3)){
+return refuse(validate37, instancePath+path220, 118);
 }
 else {
 if(isLonger(data3, 1024)){
-return refuse(validate37, instancePath+path213, 39);
+return refuse(validate37, instancePath+path220, 40);
 }
 }
 }
 else {
-return refuse(validate37, instancePath+path213, 1);
+return refuse(validate37, instancePath+path220, 1);
 }
 }
 }
@@ -10619,17 +10678,17 @@ if(data.mirrorlist !== undefined){
 let data4 = data.mirrorlist;
 if(true){
 if(isString(data4)){
-if(!pattern114.test(data4)){
-return refuse(validate37, instancePath+path214, 118);
+if(!pattern113.test(data4)){
+return refuse(validate37, instancePath+path221, 118);
 }
 else {
 if(isLonger(data4, 1024)){
-return refuse(validate37, instancePath+path214, 39);
+return refuse(validate37, instancePath+path221, 40);
 }
 }
 }
 else {
-return refuse(validate37, instancePath+path214, 1);
+return refuse(validate37, instancePath+path221, 1);
 }
 }
 }
@@ -10640,17 +10699,17 @@ if(data.key !== undefined){
 let data5 = data.key;
 if(true){
 if(isString(data5)){
-if(!pattern54.test(data5)){
-return refuse(validate37, instancePath+path108, 79);
+if(!pattern53.test(data5)){
+return refuse(validate37, instancePath+path115, 79);
 }
 else {
 if(isLonger(data5, 200000)){
-return refuse(validate37, instancePath+path108, 80);
+return refuse(validate37, instancePath+path115, 80);
 }
 }
 }
 else {
-return refuse(validate37, instancePath+path108, 1);
+return refuse(validate37, instancePath+path115, 1);
 }
 }
 }
@@ -10661,17 +10720,17 @@ if(data.keyFile !== undefined){
 let data6 = data.keyFile;
 if(true){
 if(isString(data6)){
-if(!pattern46.test(data6)){
-return refuse(validate37, instancePath+path148, 71);
+if(!pattern45.test(data6)){
+return refuse(validate37, instancePath+path155, 71);
 }
 else {
 if(isLonger(data6, 4096)){
-return refuse(validate37, instancePath+path148, 34);
+return refuse(validate37, instancePath+path155, 34);
 }
 }
 }
 else {
-return refuse(validate37, instancePath+path148, 1);
+return refuse(validate37, instancePath+path155, 1);
 }
 }
 }
@@ -10681,10 +10740,10 @@ if(true){
 if(data.trusted !== undefined){
 let data7 = data.trusted;
 if(typeof data7 !== "boolean"){
-return refuse(validate37, instancePath+path149, 28);
+return refuse(validate37, instancePath+path156, 28);
 }
 if(true !== data7){
-return refuse(validate37, instancePath+path149, 2);
+return refuse(validate37, instancePath+path156, 2);
 }
 }
 else {
@@ -10696,16 +10755,16 @@ return refuse(validate37, instancePath+"/signedMetadata", 28);
 if(true){
 let data9 = data.priority;
 if(!(isInteger(data9))){
-return refuse(validate37, instancePath+path215, 3);
+return refuse(validate37, instancePath+path222, 3);
 }
 if(true){
 if(isNumber(data9)){
 if(data9 > 99 || isNaN(data9)){
-return refuse(validate37, instancePath+path215, 119);
+return refuse(validate37, instancePath+path222, 119);
 }
 else {
 if(data9 < 1 || isNaN(data9)){
-return refuse(validate37, instancePath+path215, 5);
+return refuse(validate37, instancePath+path222, 5);
 }
 }
 }
@@ -10736,9 +10795,9 @@ return errors === 0;
 
 export const params_dnsRecord = validate38;
 const schema48 = {};
-const pattern119 = new RegExp("^(\\*\\.)?[a-z0-9_]([a-z0-9_-]{0,61}[a-z0-9_])?(\\.[a-z0-9_]([a-z0-9_-]{0,61}[a-z0-9_])?)+$", "u");
-const pattern120 = new RegExp("^[^\\p{Cc}]*$", "u");
-const pattern121 = new RegExp("^[A-Za-z0-9:][A-Za-z0-9:.-]*$", "u");
+const pattern118 = new RegExp("^(\\*\\.)?[a-z0-9_]([a-z0-9_-]{0,61}[a-z0-9_])?(\\.[a-z0-9_]([a-z0-9_-]{0,61}[a-z0-9_])?)+$", "u");
+const pattern119 = new RegExp("^[^\\p{Cc}]*$", "u");
+const pattern120 = new RegExp("^[A-Za-z0-9:][A-Za-z0-9:.-]*$", "u");
 
 function validate38(data, {instancePath=""}={}){
 let vErrors = null;
@@ -10770,12 +10829,12 @@ if(data.name !== undefined){
 let data0 = data.name;
 if(true){
 if(isString(data0)){
-if(!pattern119.test(data0)){
+if(!pattern118.test(data0)){
 return refuse(validate38, instancePath+path22, 120);
 }
 else {
 if(isLonger(data0, 253)){
-return refuse(validate38, instancePath+path22, 53);
+return refuse(validate38, instancePath+path22, 54);
 }
 }
 }
@@ -10792,7 +10851,7 @@ if(!isString(data1)){
 return refuse(validate38, instancePath+path0, 1);
 }
 if(!(((((((((data1 === "A") || (data1 === "AAAA")) || (data1 === "CAA")) || (data1 === "CNAME")) || (data1 === "MX")) || (data1 === "NS")) || (data1 === "PTR")) || (data1 === "SRV")) || (data1 === "TXT"))){
-return refuse(validate38, instancePath+path0, 49);
+return refuse(validate38, instancePath+path0, 50);
 }
 if(true){
 if(data.values !== undefined){
@@ -10800,11 +10859,11 @@ let data2 = data.values;
 if(true){
 if(isArray(data2)){
 if(data2.length > 100){
-return refuse(validate38, instancePath+path216, 68);
+return refuse(validate38, instancePath+path223, 37);
 }
 else {
 if(data2.length < 1){
-return refuse(validate38, instancePath+path216, 41);
+return refuse(validate38, instancePath+path223, 42);
 }
 else {
 const len0 = data2.length;
@@ -10812,22 +10871,22 @@ for(let i0=0; i0<len0; i0++){
 let data3 = data2[i0];
 if(true){
 if(isString(data3)){
-if(!pattern120.test(data3)){
-return refuse(validate38, instancePath+path217 + i0, 121);
+if(!pattern119.test(data3)){
+return refuse(validate38, instancePath+path224 + i0, 121);
 }
 else {
 if(isLonger(data3, 4000)){
-return refuse(validate38, instancePath+path217 + i0, 122);
+return refuse(validate38, instancePath+path224 + i0, 122);
 }
 else {
 if(data3.length < 1){
-return refuse(validate38, instancePath+path217 + i0, 21);
+return refuse(validate38, instancePath+path224 + i0, 21);
 }
 }
 }
 }
 else {
-return refuse(validate38, instancePath+path217 + i0, 1);
+return refuse(validate38, instancePath+path224 + i0, 1);
 }
 }
 if(!true){
@@ -10838,7 +10897,7 @@ break;
 }
 }
 else {
-return refuse(validate38, instancePath+path216, 14);
+return refuse(validate38, instancePath+path223, 14);
 }
 }
 }
@@ -10847,16 +10906,16 @@ else {
 if(true){
 let data4 = data.ttl;
 if(!(isInteger(data4))){
-return refuse(validate38, instancePath+path218, 3);
+return refuse(validate38, instancePath+path225, 3);
 }
 if(true){
 if(isNumber(data4)){
 if(data4 > 2147483647 || isNaN(data4)){
-return refuse(validate38, instancePath+path218, 123);
+return refuse(validate38, instancePath+path225, 123);
 }
 else {
 if(data4 < 0 || isNaN(data4)){
-return refuse(validate38, instancePath+path218, 7);
+return refuse(validate38, instancePath+path225, 7);
 }
 }
 }
@@ -10866,17 +10925,17 @@ if(data.server !== undefined){
 let data5 = data.server;
 if(true){
 if(isString(data5)){
-if(!pattern121.test(data5)){
-return refuse(validate38, instancePath+path219, 124);
+if(!pattern120.test(data5)){
+return refuse(validate38, instancePath+path226, 124);
 }
 else {
 if(isLonger(data5, 253)){
-return refuse(validate38, instancePath+path219, 53);
+return refuse(validate38, instancePath+path226, 54);
 }
 }
 }
 else {
-return refuse(validate38, instancePath+path219, 1);
+return refuse(validate38, instancePath+path226, 1);
 }
 }
 }
@@ -10885,16 +10944,16 @@ else {
 if(true){
 let data6 = data.port;
 if(!(isInteger(data6))){
-return refuse(validate38, instancePath+path60, 3);
+return refuse(validate38, instancePath+path66, 3);
 }
 if(true){
 if(isNumber(data6)){
 if(data6 > 65535 || isNaN(data6)){
-return refuse(validate38, instancePath+path60, 43);
+return refuse(validate38, instancePath+path66, 44);
 }
 else {
 if(data6 < 1 || isNaN(data6)){
-return refuse(validate38, instancePath+path60, 5);
+return refuse(validate38, instancePath+path66, 5);
 }
 }
 }
@@ -10904,17 +10963,17 @@ if(data.keyFile !== undefined){
 let data7 = data.keyFile;
 if(true){
 if(isString(data7)){
-if(!pattern46.test(data7)){
-return refuse(validate38, instancePath+path148, 71);
+if(!pattern45.test(data7)){
+return refuse(validate38, instancePath+path155, 71);
 }
 else {
 if(isLonger(data7, 4096)){
-return refuse(validate38, instancePath+path148, 34);
+return refuse(validate38, instancePath+path155, 34);
 }
 }
 }
 else {
-return refuse(validate38, instancePath+path148, 1);
+return refuse(validate38, instancePath+path155, 1);
 }
 }
 }
@@ -10939,7 +10998,7 @@ return errors === 0;
 
 export const params_exclusive = validate39;
 const schema49 = {};
-const pattern124 = new RegExp("^[^/](.*[^/])?$", "u");
+const pattern123 = new RegExp("^[^/](.*[^/])?$", "u");
 
 function validate39(data, {instancePath=""}={}){
 let vErrors = null;
@@ -10965,17 +11024,17 @@ if(data.path !== undefined){
 let data0 = data.path;
 if(true){
 if(isString(data0)){
-if(!pattern46.test(data0)){
-return refuse(validate39, instancePath+path65, 71);
+if(!pattern45.test(data0)){
+return refuse(validate39, instancePath+path71, 71);
 }
 else {
 if(isLonger(data0, 4096)){
-return refuse(validate39, instancePath+path65, 34);
+return refuse(validate39, instancePath+path71, 34);
 }
 }
 }
 else {
-return refuse(validate39, instancePath+path65, 1);
+return refuse(validate39, instancePath+path71, 1);
 }
 }
 }
@@ -10986,7 +11045,7 @@ let data1 = data.except;
 if(true){
 if(isArray(data1)){
 if(data1.length > 1000){
-return refuse(validate39, instancePath+path220, 30);
+return refuse(validate39, instancePath+path227, 30);
 }
 else {
 const len0 = data1.length;
@@ -10994,22 +11053,22 @@ for(let i0=0; i0<len0; i0++){
 let data2 = data1[i0];
 if(true){
 if(isString(data2)){
-if(!pattern124.test(data2)){
-return refuse(validate39, instancePath+path221 + i0, 125);
+if(!pattern123.test(data2)){
+return refuse(validate39, instancePath+path228 + i0, 125);
 }
 else {
 if(isLonger(data2, 4096)){
-return refuse(validate39, instancePath+path221 + i0, 34);
+return refuse(validate39, instancePath+path228 + i0, 34);
 }
 else {
 if(data2.length < 1){
-return refuse(validate39, instancePath+path221 + i0, 21);
+return refuse(validate39, instancePath+path228 + i0, 21);
 }
 }
 }
 }
 else {
-return refuse(validate39, instancePath+path221 + i0, 1);
+return refuse(validate39, instancePath+path228 + i0, 1);
 }
 }
 if(!true){
@@ -11019,7 +11078,7 @@ break;
 }
 }
 else {
-return refuse(validate39, instancePath+path220, 14);
+return refuse(validate39, instancePath+path227, 14);
 }
 }
 }
@@ -11036,9 +11095,9 @@ return errors === 0;
 
 export const params_file = validate40;
 const schema50 = {"properties":{"path":0,"content":0,"encoding":0,"seed":0,"keys":0,"absentKeys":0,"format":0,"lines":0,"blocks":0,"marks":0,"comment":0,"owner":0,"group":0,"mode":0,"keepOwnership":0,"replacesLink":0,"validate":0}};
-const pattern126 = new RegExp("^[^\\s#]\\S*( \\S+)*$", "u");
-const pattern129 = new RegExp("^[A-Za-z0-9][A-Za-z0-9._:/-]*( [A-Za-z0-9._:/-]+)*$", "u");
-const pattern130 = new RegExp("^[^\\s\\w]+$", "u");
+const pattern125 = new RegExp("^[^\\s#]\\S*( \\S+)*$", "u");
+const pattern128 = new RegExp("^[A-Za-z0-9][A-Za-z0-9._:/-]*( [A-Za-z0-9._:/-]+)*$", "u");
+const pattern129 = new RegExp("^[^\\s\\w]+$", "u");
 
 function validate40(data, {instancePath=""}={}){
 let vErrors = null;
@@ -11066,17 +11125,17 @@ let data0 = data.path;
 const _errs2 = errors;
 if(true){
 if(isString(data0)){
-if(!pattern46.test(data0)){
-return refuse(validate40, instancePath+path65, 71);
+if(!pattern45.test(data0)){
+return refuse(validate40, instancePath+path71, 71);
 }
 else {
 if(isLonger(data0, 4096)){
-return refuse(validate40, instancePath+path65, 34);
+return refuse(validate40, instancePath+path71, 34);
 }
 }
 }
 else {
-return refuse(validate40, instancePath+path65, 1);
+return refuse(validate40, instancePath+path71, 1);
 }
 }
 var valid0 = _errs2 === errors;
@@ -11107,10 +11166,10 @@ if(valid0){
 let data2 = data.encoding;
 const _errs6 = errors;
 if(!isString(data2)){
-return refuse(validate40, instancePath+path222, 1);
+return refuse(validate40, instancePath+path229, 1);
 }
 if(!((data2 === "utf8") || (data2 === "base64"))){
-return refuse(validate40, instancePath+path222, 49);
+return refuse(validate40, instancePath+path229, 50);
 }
 var valid0 = _errs6 === errors;
 if(valid0){
@@ -11120,11 +11179,11 @@ const _errs8 = errors;
 if(true){
 if(isString(data3)){
 if(isLonger(data3, 8000000)){
-return refuse(validate40, instancePath+path223, 126);
+return refuse(validate40, instancePath+path230, 126);
 }
 }
 else {
-return refuse(validate40, instancePath+path223, 1);
+return refuse(validate40, instancePath+path230, 1);
 }
 }
 var valid0 = _errs8 === errors;
@@ -11142,31 +11201,31 @@ for(const key1 in data4){
 const _errs12 = errors;
 if(true){
 if(isString(key1)){
-if(!pattern126.test(key1)){
-vErrors = noted(vErrors, instancePath+path224, 127);
+if(!pattern125.test(key1)){
+vErrors = noted(vErrors, instancePath+path231, 127);
 errors++;
 }
 else {
 if(isLonger(key1, 256)){
-vErrors = noted(vErrors, instancePath+path224, 50);
+vErrors = noted(vErrors, instancePath+path231, 51);
 errors++;
 }
 else {
 if(key1.length < 1){
-vErrors = noted(vErrors, instancePath+path224, 21);
+vErrors = noted(vErrors, instancePath+path231, 21);
 errors++;
 }
 }
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path224, 1);
+vErrors = noted(vErrors, instancePath+path231, 1);
 errors++;
 }
 }
 var valid1 = _errs12 === errors;
 if(!valid1){
-vErrors = noted(vErrors, instancePath+path224, 64);
+vErrors = noted(vErrors, instancePath+path231, 65);
 errors++;
 validate40.errors = vErrors;
 return false;
@@ -11181,28 +11240,28 @@ const _errs16 = errors;
 let valid3 = false;
 const _errs17 = errors;
 if(!isString(data5)){
-vErrors = noted(vErrors, instancePath+path225 + key2.replace(/[~/]/g, escaped), 1);
+vErrors = noted(vErrors, instancePath+path232 + key2.replace(/[~/]/g, escaped), 1);
 errors++;
 }
 var _valid0 = _errs17 === errors;
 valid3 = valid3 || _valid0;
 const _errs19 = errors;
 if(!(isNumber(data5))){
-vErrors = noted(vErrors, instancePath+path225 + key2.replace(/[~/]/g, escaped), 17);
+vErrors = noted(vErrors, instancePath+path232 + key2.replace(/[~/]/g, escaped), 17);
 errors++;
 }
 var _valid0 = _errs19 === errors;
 valid3 = valid3 || _valid0;
 const _errs21 = errors;
 if(typeof data5 !== "boolean"){
-vErrors = noted(vErrors, instancePath+path225 + key2.replace(/[~/]/g, escaped), 28);
+vErrors = noted(vErrors, instancePath+path232 + key2.replace(/[~/]/g, escaped), 28);
 errors++;
 }
 var _valid0 = _errs21 === errors;
 valid3 = valid3 || _valid0;
 const _errs23 = errors;
 if(data5 !== null){
-vErrors = noted(vErrors, instancePath+path225 + key2.replace(/[~/]/g, escaped), 9);
+vErrors = noted(vErrors, instancePath+path232 + key2.replace(/[~/]/g, escaped), 9);
 errors++;
 }
 var _valid0 = _errs23 === errors;
@@ -11210,7 +11269,7 @@ valid3 = valid3 || _valid0;
 const _errs25 = errors;
 if(true){
 if(!(isArray(data5))){
-vErrors = noted(vErrors, instancePath+path225 + key2.replace(/[~/]/g, escaped), 14);
+vErrors = noted(vErrors, instancePath+path232 + key2.replace(/[~/]/g, escaped), 14);
 errors++;
 }
 }
@@ -11222,26 +11281,26 @@ if(isTable(data5)){
 for(const key3 in data5){
 const _errs29 = errors;
 if(!isString(key3)){
-vErrors = noted(vErrors, instancePath+path225 + key2.replace(/[~/]/g, escaped), 1);
+vErrors = noted(vErrors, instancePath+path232 + key2.replace(/[~/]/g, escaped), 1);
 errors++;
 }
 var valid4 = _errs29 === errors;
 if(!valid4){
-vErrors = noted(vErrors, instancePath+path225 + key2.replace(/[~/]/g, escaped), 64);
+vErrors = noted(vErrors, instancePath+path232 + key2.replace(/[~/]/g, escaped), 65);
 errors++;
 break;
 }
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path225 + key2.replace(/[~/]/g, escaped), 18);
+vErrors = noted(vErrors, instancePath+path232 + key2.replace(/[~/]/g, escaped), 18);
 errors++;
 }
 }
 var _valid0 = _errs27 === errors;
 valid3 = valid3 || _valid0;
 if(!valid3){
-vErrors = noted(vErrors, instancePath+path225 + key2.replace(/[~/]/g, escaped), 10);
+vErrors = noted(vErrors, instancePath+path232 + key2.replace(/[~/]/g, escaped), 10);
 errors++;
 validate40.errors = vErrors;
 return false;
@@ -11265,7 +11324,7 @@ break;
 }
 }
 else {
-return refuse(validate40, instancePath+path224, 18);
+return refuse(validate40, instancePath+path231, 18);
 }
 }
 var valid0 = _errs10 === errors;
@@ -11280,7 +11339,7 @@ const _errs32 = errors;
 if(true){
 if(isArray(data6)){
 if(data6.length > 1000){
-return refuse(validate40, instancePath+path226, 30);
+return refuse(validate40, instancePath+path233, 30);
 }
 else {
 var valid5 = true;
@@ -11290,22 +11349,22 @@ let data7 = data6[i0];
 const _errs34 = errors;
 if(true){
 if(isString(data7)){
-if(!pattern126.test(data7)){
-return refuse(validate40, instancePath+path227 + i0, 127);
+if(!pattern125.test(data7)){
+return refuse(validate40, instancePath+path234 + i0, 127);
 }
 else {
 if(isLonger(data7, 256)){
-return refuse(validate40, instancePath+path227 + i0, 50);
+return refuse(validate40, instancePath+path234 + i0, 51);
 }
 else {
 if(data7.length < 1){
-return refuse(validate40, instancePath+path227 + i0, 21);
+return refuse(validate40, instancePath+path234 + i0, 21);
 }
 }
 }
 }
 else {
-return refuse(validate40, instancePath+path227 + i0, 1);
+return refuse(validate40, instancePath+path234 + i0, 1);
 }
 }
 var valid5 = _errs34 === errors;
@@ -11316,7 +11375,7 @@ break;
 }
 }
 else {
-return refuse(validate40, instancePath+path226, 14);
+return refuse(validate40, instancePath+path233, 14);
 }
 }
 var valid0 = _errs32 === errors;
@@ -11329,10 +11388,10 @@ if(data.format !== undefined){
 let data8 = data.format;
 const _errs36 = errors;
 if(!isString(data8)){
-return refuse(validate40, instancePath+path152, 1);
+return refuse(validate40, instancePath+path159, 1);
 }
 if(!((((((data8 === "redis") || (data8 === "equals")) || (data8 === "space")) || (data8 === "ini")) || (data8 === "yaml")) || (data8 === "json"))){
-return refuse(validate40, instancePath+path152, 49);
+return refuse(validate40, instancePath+path159, 50);
 }
 var valid0 = _errs36 === errors;
 }
@@ -11346,7 +11405,7 @@ const _errs38 = errors;
 if(true){
 if(isArray(data9)){
 if(data9.length > 1000){
-return refuse(validate40, instancePath+path79, 30);
+return refuse(validate40, instancePath+path85, 30);
 }
 else {
 var valid6 = true;
@@ -11359,7 +11418,7 @@ if(isTable(data10)){
 const _errs42 = errors;
 for(const key4 in data10){
 if(!((((((key4 === "line") || (key4 === "match")) || (key4 === "absent")) || (key4 === "after")) || (key4 === "before")) || (key4 === "last"))){
-return refuse(validate40, instancePath+path228 + i1, 0);
+return refuse(validate40, instancePath+path235 + i1, 0);
 break;
 }
 }
@@ -11369,17 +11428,17 @@ let data11 = data10.line;
 const _errs43 = errors;
 if(true){
 if(isString(data11)){
-if(!pattern105.test(data11)){
-return refuse(validate40, instancePath+path228 + i1+path229, 114);
+if(!pattern104.test(data11)){
+return refuse(validate40, instancePath+path235 + i1+path236, 114);
 }
 else {
 if(isLonger(data11, 10000)){
-return refuse(validate40, instancePath+path228 + i1+path229, 128);
+return refuse(validate40, instancePath+path235 + i1+path236, 128);
 }
 }
 }
 else {
-return refuse(validate40, instancePath+path228 + i1+path229, 1);
+return refuse(validate40, instancePath+path235 + i1+path236, 1);
 }
 }
 var valid7 = _errs43 === errors;
@@ -11394,16 +11453,16 @@ const _errs45 = errors;
 if(true){
 if(isString(data12)){
 if(isLonger(data12, 1000)){
-return refuse(validate40, instancePath+path228 + i1+path230, 115);
+return refuse(validate40, instancePath+path235 + i1+path237, 115);
 }
 else {
 if(data12.length < 1){
-return refuse(validate40, instancePath+path228 + i1+path230, 21);
+return refuse(validate40, instancePath+path235 + i1+path237, 21);
 }
 }
 }
 else {
-return refuse(validate40, instancePath+path228 + i1+path230, 1);
+return refuse(validate40, instancePath+path235 + i1+path237, 1);
 }
 }
 var valid7 = _errs45 === errors;
@@ -11415,7 +11474,7 @@ if(valid7){
 if(data10.absent !== undefined){
 const _errs47 = errors;
 if(typeof data10.absent !== "boolean"){
-return refuse(validate40, instancePath+path228 + i1+path32, 28);
+return refuse(validate40, instancePath+path235 + i1+path32, 28);
 }
 var valid7 = _errs47 === errors;
 }
@@ -11429,16 +11488,16 @@ const _errs49 = errors;
 if(true){
 if(isString(data14)){
 if(isLonger(data14, 1000)){
-return refuse(validate40, instancePath+path228 + i1+path207, 115);
+return refuse(validate40, instancePath+path235 + i1+path214, 115);
 }
 else {
 if(data14.length < 1){
-return refuse(validate40, instancePath+path228 + i1+path207, 21);
+return refuse(validate40, instancePath+path235 + i1+path214, 21);
 }
 }
 }
 else {
-return refuse(validate40, instancePath+path228 + i1+path207, 1);
+return refuse(validate40, instancePath+path235 + i1+path214, 1);
 }
 }
 var valid7 = _errs49 === errors;
@@ -11453,16 +11512,16 @@ const _errs51 = errors;
 if(true){
 if(isString(data15)){
 if(isLonger(data15, 1000)){
-return refuse(validate40, instancePath+path228 + i1+path231, 115);
+return refuse(validate40, instancePath+path235 + i1+path238, 115);
 }
 else {
 if(data15.length < 1){
-return refuse(validate40, instancePath+path228 + i1+path231, 21);
+return refuse(validate40, instancePath+path235 + i1+path238, 21);
 }
 }
 }
 else {
-return refuse(validate40, instancePath+path228 + i1+path231, 1);
+return refuse(validate40, instancePath+path235 + i1+path238, 1);
 }
 }
 var valid7 = _errs51 === errors;
@@ -11474,7 +11533,7 @@ if(valid7){
 if(data10.last !== undefined){
 const _errs53 = errors;
 if(typeof data10.last !== "boolean"){
-return refuse(validate40, instancePath+path228 + i1+path92, 28);
+return refuse(validate40, instancePath+path235 + i1+path98, 28);
 }
 var valid7 = _errs53 === errors;
 }
@@ -11489,7 +11548,7 @@ var valid7 = true;
 }
 }
 else {
-return refuse(validate40, instancePath+path228 + i1, 18);
+return refuse(validate40, instancePath+path235 + i1, 18);
 }
 }
 var valid6 = _errs40 === errors;
@@ -11500,7 +11559,7 @@ break;
 }
 }
 else {
-return refuse(validate40, instancePath+path79, 14);
+return refuse(validate40, instancePath+path85, 14);
 }
 }
 var valid0 = _errs38 === errors;
@@ -11518,25 +11577,25 @@ for(const key5 in data17){
 const _errs57 = errors;
 if(true){
 if(isString(key5)){
-if(!pattern129.test(key5)){
-vErrors = noted(vErrors, instancePath+path232, 129);
+if(!pattern128.test(key5)){
+vErrors = noted(vErrors, instancePath+path239, 129);
 errors++;
 }
 else {
 if(isLonger(key5, 100)){
-vErrors = noted(vErrors, instancePath+path232, 73);
+vErrors = noted(vErrors, instancePath+path239, 73);
 errors++;
 }
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path232, 1);
+vErrors = noted(vErrors, instancePath+path239, 1);
 errors++;
 }
 }
 var valid8 = _errs57 === errors;
 if(!valid8){
-vErrors = noted(vErrors, instancePath+path232, 64);
+vErrors = noted(vErrors, instancePath+path239, 65);
 errors++;
 validate40.errors = vErrors;
 return false;
@@ -11550,11 +11609,11 @@ const _errs60 = errors;
 if(true){
 if(isString(data18)){
 if(isLonger(data18, 1000000)){
-return refuse(validate40, instancePath+path233 + key6.replace(/[~/]/g, escaped), 130);
+return refuse(validate40, instancePath+path240 + key6.replace(/[~/]/g, escaped), 130);
 }
 }
 else {
-return refuse(validate40, instancePath+path233 + key6.replace(/[~/]/g, escaped), 1);
+return refuse(validate40, instancePath+path240 + key6.replace(/[~/]/g, escaped), 1);
 }
 }
 var valid9 = _errs60 === errors;
@@ -11565,7 +11624,7 @@ break;
 }
 }
 else {
-return refuse(validate40, instancePath+path232, 18);
+return refuse(validate40, instancePath+path239, 18);
 }
 }
 var valid0 = _errs55 === errors;
@@ -11578,10 +11637,10 @@ if(data.marks !== undefined){
 let data19 = data.marks;
 const _errs62 = errors;
 if(!isString(data19)){
-return refuse(validate40, instancePath+path234, 1);
+return refuse(validate40, instancePath+path241, 1);
 }
 if(!((data19 === "rolecall") || (data19 === "plain"))){
-return refuse(validate40, instancePath+path234, 49);
+return refuse(validate40, instancePath+path241, 50);
 }
 var valid0 = _errs62 === errors;
 }
@@ -11594,17 +11653,17 @@ let data20 = data.comment;
 const _errs64 = errors;
 if(true){
 if(isString(data20)){
-if(!pattern130.test(data20)){
-return refuse(validate40, instancePath+path235, 131);
+if(!pattern129.test(data20)){
+return refuse(validate40, instancePath+path242, 131);
 }
 else {
 if(isLonger(data20, 10)){
-return refuse(validate40, instancePath+path235, 132);
+return refuse(validate40, instancePath+path242, 132);
 }
 }
 }
 else {
-return refuse(validate40, instancePath+path235, 1);
+return refuse(validate40, instancePath+path242, 1);
 }
 }
 var valid0 = _errs64 === errors;
@@ -11618,12 +11677,12 @@ let data21 = data.owner;
 const _errs66 = errors;
 if(true){
 if(isString(data21)){
-if(!pattern63.test(data21)){
-return refuse(validate40, instancePath+path158, 87);
+if(!pattern62.test(data21)){
+return refuse(validate40, instancePath+path165, 87);
 }
 }
 else {
-return refuse(validate40, instancePath+path158, 1);
+return refuse(validate40, instancePath+path165, 1);
 }
 }
 var valid0 = _errs66 === errors;
@@ -11637,12 +11696,12 @@ let data22 = data.group;
 const _errs68 = errors;
 if(true){
 if(isString(data22)){
-if(!pattern63.test(data22)){
-return refuse(validate40, instancePath+path72, 87);
+if(!pattern62.test(data22)){
+return refuse(validate40, instancePath+path78, 87);
 }
 }
 else {
-return refuse(validate40, instancePath+path72, 1);
+return refuse(validate40, instancePath+path78, 1);
 }
 }
 var valid0 = _errs68 === errors;
@@ -11655,16 +11714,16 @@ if(data.mode !== undefined){
 let data23 = data.mode;
 const _errs70 = errors;
 if(!(isInteger(data23))){
-return refuse(validate40, instancePath+path153, 3);
+return refuse(validate40, instancePath+path160, 3);
 }
 if(errors === _errs70){
 if(isNumber(data23)){
 if(data23 > 4095 || isNaN(data23)){
-return refuse(validate40, instancePath+path153, 84);
+return refuse(validate40, instancePath+path160, 84);
 }
 else {
 if(data23 < 0 || isNaN(data23)){
-return refuse(validate40, instancePath+path153, 7);
+return refuse(validate40, instancePath+path160, 7);
 }
 }
 }
@@ -11703,11 +11762,11 @@ const _errs76 = errors;
 if(true){
 if(isArray(data26)){
 if(data26.length > 256){
-return refuse(validate40, instancePath+path236, 51);
+return refuse(validate40, instancePath+path243, 52);
 }
 else {
 if(data26.length < 1){
-return refuse(validate40, instancePath+path236, 41);
+return refuse(validate40, instancePath+path243, 42);
 }
 else {
 var valid10 = true;
@@ -11718,11 +11777,11 @@ const _errs78 = errors;
 if(true){
 if(isString(data27)){
 if(isLonger(data27, 65536)){
-return refuse(validate40, instancePath+path237 + i2, 27);
+return refuse(validate40, instancePath+path244 + i2, 27);
 }
 }
 else {
-return refuse(validate40, instancePath+path237 + i2, 1);
+return refuse(validate40, instancePath+path244 + i2, 1);
 }
 }
 var valid10 = _errs78 === errors;
@@ -11734,7 +11793,7 @@ break;
 }
 }
 else {
-return refuse(validate40, instancePath+path236, 14);
+return refuse(validate40, instancePath+path243, 14);
 }
 }
 var valid0 = _errs76 === errors;
@@ -11771,7 +11830,7 @@ return errors === 0;
 
 export const params_filesystem = validate41;
 const schema51 = {};
-const pattern134 = new RegExp("^[A-Za-z0-9_.-]{1,12}$", "u");
+const pattern133 = new RegExp("^[A-Za-z0-9_.-]{1,12}$", "u");
 
 function validate41(data, {instancePath=""}={}){
 let vErrors = null;
@@ -11794,17 +11853,17 @@ if(data.device !== undefined){
 let data0 = data.device;
 if(true){
 if(isString(data0)){
-if(!pattern46.test(data0)){
-return refuse(validate41, instancePath+path238, 71);
+if(!pattern45.test(data0)){
+return refuse(validate41, instancePath+path245, 71);
 }
 else {
 if(isLonger(data0, 4096)){
-return refuse(validate41, instancePath+path238, 34);
+return refuse(validate41, instancePath+path245, 34);
 }
 }
 }
 else {
-return refuse(validate41, instancePath+path238, 1);
+return refuse(validate41, instancePath+path245, 1);
 }
 }
 }
@@ -11817,7 +11876,7 @@ if(!isString(data1)){
 return refuse(validate41, instancePath+path0, 1);
 }
 if(!(((data1 === "ext4") || (data1 === "xfs")) || (data1 === "btrfs"))){
-return refuse(validate41, instancePath+path0, 49);
+return refuse(validate41, instancePath+path0, 50);
 }
 }
 else {
@@ -11827,12 +11886,12 @@ if(data.label !== undefined){
 let data2 = data.label;
 if(true){
 if(isString(data2)){
-if(!pattern134.test(data2)){
-return refuse(validate41, instancePath+path239, 133);
+if(!pattern133.test(data2)){
+return refuse(validate41, instancePath+path246, 133);
 }
 }
 else {
-return refuse(validate41, instancePath+path239, 1);
+return refuse(validate41, instancePath+path246, 1);
 }
 }
 }
@@ -11844,11 +11903,11 @@ let data3 = data.options;
 if(true){
 if(isArray(data3)){
 if(data3.length > 256){
-return refuse(validate41, instancePath+path169, 51);
+return refuse(validate41, instancePath+path176, 52);
 }
 else {
 if(data3.length < 1){
-return refuse(validate41, instancePath+path169, 41);
+return refuse(validate41, instancePath+path176, 42);
 }
 else {
 const len0 = data3.length;
@@ -11857,11 +11916,11 @@ let data4 = data3[i0];
 if(true){
 if(isString(data4)){
 if(isLonger(data4, 65536)){
-return refuse(validate41, instancePath+path206 + i0, 27);
+return refuse(validate41, instancePath+path213 + i0, 27);
 }
 }
 else {
-return refuse(validate41, instancePath+path206 + i0, 1);
+return refuse(validate41, instancePath+path213 + i0, 1);
 }
 }
 if(!true){
@@ -11872,7 +11931,7 @@ break;
 }
 }
 else {
-return refuse(validate41, instancePath+path169, 14);
+return refuse(validate41, instancePath+path176, 14);
 }
 }
 }
@@ -11903,10 +11962,10 @@ return errors === 0;
 
 export const params_firewall = validate42;
 const schema52 = {};
-const pattern135 = new RegExp("^[a-z][a-z0-9_]{0,30}$", "u");
-const pattern136 = new RegExp("^\\d{1,5}-\\d{1,5}$", "u");
-const pattern137 = new RegExp("^(\\d{1,3}(\\.\\d{1,3}){3}|[0-9a-fA-F:]*:[0-9a-fA-F:.]*)(\\/\\d{1,3})?$", "u");
-const pattern138 = new RegExp("^[\\w .,:()/-]+$", "u");
+const pattern134 = new RegExp("^[a-z][a-z0-9_]{0,30}$", "u");
+const pattern135 = new RegExp("^\\d{1,5}-\\d{1,5}$", "u");
+const pattern136 = new RegExp("^(\\d{1,3}(\\.\\d{1,3}){3}|[0-9a-fA-F:]*:[0-9a-fA-F:.]*)(\\/\\d{1,3})?$", "u");
+const pattern137 = new RegExp("^[\\w .,:()/-]+$", "u");
 
 function validate42(data, {instancePath=""}={}){
 let vErrors = null;
@@ -11949,7 +12008,7 @@ let data0 = data.name;
 const _errs2 = errors;
 if(true){
 if(isString(data0)){
-if(!pattern135.test(data0)){
+if(!pattern134.test(data0)){
 return refuse(validate42, instancePath+path22, 134);
 }
 }
@@ -11968,7 +12027,7 @@ const _errs4 = errors;
 if(true){
 if(isArray(data1)){
 if(data1.length > 1000){
-return refuse(validate42, instancePath+path240, 30);
+return refuse(validate42, instancePath+path247, 30);
 }
 else {
 var valid1 = true;
@@ -11987,7 +12046,7 @@ data2.action = "accept";
 const _errs8 = errors;
 for(const key1 in data2){
 if(!(((((key1 === "protocol") || (key1 === "ports")) || (key1 === "peers")) || (key1 === "action")) || (key1 === "comment"))){
-return refuse(validate42, instancePath+path241 + i0, 0);
+return refuse(validate42, instancePath+path248 + i0, 0);
 break;
 }
 }
@@ -11995,10 +12054,10 @@ if(_errs8 === errors){
 let data3 = data2.protocol;
 const _errs9 = errors;
 if(!isString(data3)){
-return refuse(validate42, instancePath+path241 + i0+path242, 1);
+return refuse(validate42, instancePath+path248 + i0+path249, 1);
 }
 if(!(((data3 === "tcp") || (data3 === "udp")) || (data3 === "any"))){
-return refuse(validate42, instancePath+path241 + i0+path242, 49);
+return refuse(validate42, instancePath+path248 + i0+path249, 50);
 }
 var valid2 = _errs9 === errors;
 if(valid2){
@@ -12008,11 +12067,11 @@ const _errs11 = errors;
 if(true){
 if(isArray(data4)){
 if(data4.length > 100){
-return refuse(validate42, instancePath+path241 + i0+path74, 68);
+return refuse(validate42, instancePath+path248 + i0+path80, 37);
 }
 else {
 if(data4.length < 1){
-return refuse(validate42, instancePath+path241 + i0+path74, 41);
+return refuse(validate42, instancePath+path248 + i0+path80, 42);
 }
 else {
 var valid3 = true;
@@ -12024,18 +12083,18 @@ const _errs14 = errors;
 let valid4 = false;
 const _errs15 = errors;
 if(!(isInteger(data5))){
-vErrors = noted(vErrors, instancePath+path241 + i0+path75 + i1, 3);
+vErrors = noted(vErrors, instancePath+path248 + i0+path81 + i1, 3);
 errors++;
 }
 if(errors === _errs15){
 if(isNumber(data5)){
 if(data5 > 65535 || isNaN(data5)){
-vErrors = noted(vErrors, instancePath+path241 + i0+path75 + i1, 43);
+vErrors = noted(vErrors, instancePath+path248 + i0+path81 + i1, 44);
 errors++;
 }
 else {
 if(data5 < 1 || isNaN(data5)){
-vErrors = noted(vErrors, instancePath+path241 + i0+path75 + i1, 5);
+vErrors = noted(vErrors, instancePath+path248 + i0+path81 + i1, 5);
 errors++;
 }
 }
@@ -12046,20 +12105,20 @@ valid4 = valid4 || _valid0;
 const _errs17 = errors;
 if(true){
 if(isString(data5)){
-if(!pattern136.test(data5)){
-vErrors = noted(vErrors, instancePath+path241 + i0+path75 + i1, 135);
+if(!pattern135.test(data5)){
+vErrors = noted(vErrors, instancePath+path248 + i0+path81 + i1, 135);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path241 + i0+path75 + i1, 1);
+vErrors = noted(vErrors, instancePath+path248 + i0+path81 + i1, 1);
 errors++;
 }
 }
 var _valid0 = _errs17 === errors;
 valid4 = valid4 || _valid0;
 if(!valid4){
-vErrors = noted(vErrors, instancePath+path241 + i0+path75 + i1, 10);
+vErrors = noted(vErrors, instancePath+path248 + i0+path81 + i1, 10);
 errors++;
 validate42.errors = vErrors;
 return false;
@@ -12084,7 +12143,7 @@ break;
 }
 }
 else {
-return refuse(validate42, instancePath+path241 + i0+path74, 14);
+return refuse(validate42, instancePath+path248 + i0+path80, 14);
 }
 }
 var valid2 = _errs11 === errors;
@@ -12099,11 +12158,11 @@ const _errs19 = errors;
 if(true){
 if(isArray(data6)){
 if(data6.length > 1000){
-return refuse(validate42, instancePath+path241 + i0+path243, 30);
+return refuse(validate42, instancePath+path248 + i0+path250, 30);
 }
 else {
 if(data6.length < 1){
-return refuse(validate42, instancePath+path241 + i0+path243, 41);
+return refuse(validate42, instancePath+path248 + i0+path250, 42);
 }
 else {
 var valid5 = true;
@@ -12113,12 +12172,12 @@ let data7 = data6[i2];
 const _errs21 = errors;
 if(true){
 if(isString(data7)){
-if(!pattern137.test(data7)){
-return refuse(validate42, instancePath+path241 + i0+path244 + i2, 136);
+if(!pattern136.test(data7)){
+return refuse(validate42, instancePath+path248 + i0+path251 + i2, 136);
 }
 }
 else {
-return refuse(validate42, instancePath+path241 + i0+path244 + i2, 1);
+return refuse(validate42, instancePath+path248 + i0+path251 + i2, 1);
 }
 }
 var valid5 = _errs21 === errors;
@@ -12130,7 +12189,7 @@ break;
 }
 }
 else {
-return refuse(validate42, instancePath+path241 + i0+path243, 14);
+return refuse(validate42, instancePath+path248 + i0+path250, 14);
 }
 }
 var valid2 = _errs19 === errors;
@@ -12142,10 +12201,10 @@ if(valid2){
 let data8 = data2.action;
 const _errs23 = errors;
 if(!isString(data8)){
-return refuse(validate42, instancePath+path241 + i0+path245, 1);
+return refuse(validate42, instancePath+path248 + i0+path252, 1);
 }
 if(!(((data8 === "accept") || (data8 === "drop")) || (data8 === "reject"))){
-return refuse(validate42, instancePath+path241 + i0+path245, 49);
+return refuse(validate42, instancePath+path248 + i0+path252, 50);
 }
 var valid2 = _errs23 === errors;
 if(valid2){
@@ -12154,17 +12213,17 @@ let data9 = data2.comment;
 const _errs25 = errors;
 if(true){
 if(isString(data9)){
-if(!pattern138.test(data9)){
-return refuse(validate42, instancePath+path241 + i0+path235, 137);
+if(!pattern137.test(data9)){
+return refuse(validate42, instancePath+path248 + i0+path242, 137);
 }
 else {
 if(isLonger(data9, 100)){
-return refuse(validate42, instancePath+path241 + i0+path235, 73);
+return refuse(validate42, instancePath+path248 + i0+path242, 73);
 }
 }
 }
 else {
-return refuse(validate42, instancePath+path241 + i0+path235, 1);
+return refuse(validate42, instancePath+path248 + i0+path242, 1);
 }
 }
 var valid2 = _errs25 === errors;
@@ -12179,7 +12238,7 @@ var valid2 = true;
 }
 }
 else {
-return refuse(validate42, instancePath+path241 + i0, 18);
+return refuse(validate42, instancePath+path248 + i0, 18);
 }
 }
 var valid1 = _errs6 === errors;
@@ -12190,7 +12249,7 @@ break;
 }
 }
 else {
-return refuse(validate42, instancePath+path240, 14);
+return refuse(validate42, instancePath+path247, 14);
 }
 }
 var valid0 = _errs4 === errors;
@@ -12200,7 +12259,7 @@ const _errs27 = errors;
 if(true){
 if(isArray(data10)){
 if(data10.length > 1000){
-return refuse(validate42, instancePath+path246, 30);
+return refuse(validate42, instancePath+path253, 30);
 }
 else {
 var valid6 = true;
@@ -12219,7 +12278,7 @@ data11.action = "accept";
 const _errs31 = errors;
 for(const key2 in data11){
 if(!((((((key2 === "protocol") || (key2 === "ports")) || (key2 === "peers")) || (key2 === "action")) || (key2 === "comment")) || (key2 === "user"))){
-return refuse(validate42, instancePath+path247 + i3, 0);
+return refuse(validate42, instancePath+path254 + i3, 0);
 break;
 }
 }
@@ -12227,10 +12286,10 @@ if(_errs31 === errors){
 let data12 = data11.protocol;
 const _errs32 = errors;
 if(!isString(data12)){
-return refuse(validate42, instancePath+path247 + i3+path242, 1);
+return refuse(validate42, instancePath+path254 + i3+path249, 1);
 }
 if(!(((data12 === "tcp") || (data12 === "udp")) || (data12 === "any"))){
-return refuse(validate42, instancePath+path247 + i3+path242, 49);
+return refuse(validate42, instancePath+path254 + i3+path249, 50);
 }
 var valid7 = _errs32 === errors;
 if(valid7){
@@ -12240,11 +12299,11 @@ const _errs34 = errors;
 if(true){
 if(isArray(data13)){
 if(data13.length > 100){
-return refuse(validate42, instancePath+path247 + i3+path74, 68);
+return refuse(validate42, instancePath+path254 + i3+path80, 37);
 }
 else {
 if(data13.length < 1){
-return refuse(validate42, instancePath+path247 + i3+path74, 41);
+return refuse(validate42, instancePath+path254 + i3+path80, 42);
 }
 else {
 var valid8 = true;
@@ -12256,18 +12315,18 @@ const _errs37 = errors;
 let valid9 = false;
 const _errs38 = errors;
 if(!(isInteger(data14))){
-vErrors = noted(vErrors, instancePath+path247 + i3+path75 + i4, 3);
+vErrors = noted(vErrors, instancePath+path254 + i3+path81 + i4, 3);
 errors++;
 }
 if(errors === _errs38){
 if(isNumber(data14)){
 if(data14 > 65535 || isNaN(data14)){
-vErrors = noted(vErrors, instancePath+path247 + i3+path75 + i4, 43);
+vErrors = noted(vErrors, instancePath+path254 + i3+path81 + i4, 44);
 errors++;
 }
 else {
 if(data14 < 1 || isNaN(data14)){
-vErrors = noted(vErrors, instancePath+path247 + i3+path75 + i4, 5);
+vErrors = noted(vErrors, instancePath+path254 + i3+path81 + i4, 5);
 errors++;
 }
 }
@@ -12278,20 +12337,20 @@ valid9 = valid9 || _valid1;
 const _errs40 = errors;
 if(true){
 if(isString(data14)){
-if(!pattern136.test(data14)){
-vErrors = noted(vErrors, instancePath+path247 + i3+path75 + i4, 135);
+if(!pattern135.test(data14)){
+vErrors = noted(vErrors, instancePath+path254 + i3+path81 + i4, 135);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path247 + i3+path75 + i4, 1);
+vErrors = noted(vErrors, instancePath+path254 + i3+path81 + i4, 1);
 errors++;
 }
 }
 var _valid1 = _errs40 === errors;
 valid9 = valid9 || _valid1;
 if(!valid9){
-vErrors = noted(vErrors, instancePath+path247 + i3+path75 + i4, 10);
+vErrors = noted(vErrors, instancePath+path254 + i3+path81 + i4, 10);
 errors++;
 validate42.errors = vErrors;
 return false;
@@ -12316,7 +12375,7 @@ break;
 }
 }
 else {
-return refuse(validate42, instancePath+path247 + i3+path74, 14);
+return refuse(validate42, instancePath+path254 + i3+path80, 14);
 }
 }
 var valid7 = _errs34 === errors;
@@ -12331,11 +12390,11 @@ const _errs42 = errors;
 if(true){
 if(isArray(data15)){
 if(data15.length > 1000){
-return refuse(validate42, instancePath+path247 + i3+path243, 30);
+return refuse(validate42, instancePath+path254 + i3+path250, 30);
 }
 else {
 if(data15.length < 1){
-return refuse(validate42, instancePath+path247 + i3+path243, 41);
+return refuse(validate42, instancePath+path254 + i3+path250, 42);
 }
 else {
 var valid10 = true;
@@ -12348,13 +12407,13 @@ let valid11 = false;
 const _errs46 = errors;
 if(true){
 if(isString(data16)){
-if(!pattern137.test(data16)){
-vErrors = noted(vErrors, instancePath+path247 + i3+path244 + i5, 136);
+if(!pattern136.test(data16)){
+vErrors = noted(vErrors, instancePath+path254 + i3+path251 + i5, 136);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path247 + i3+path244 + i5, 1);
+vErrors = noted(vErrors, instancePath+path254 + i3+path251 + i5, 1);
 errors++;
 }
 }
@@ -12362,17 +12421,17 @@ var _valid2 = _errs46 === errors;
 valid11 = valid11 || _valid2;
 const _errs48 = errors;
 if(!isString(data16)){
-vErrors = noted(vErrors, instancePath+path247 + i3+path244 + i5, 1);
+vErrors = noted(vErrors, instancePath+path254 + i3+path251 + i5, 1);
 errors++;
 }
 if("self" !== data16){
-vErrors = noted(vErrors, instancePath+path247 + i3+path244 + i5, 2);
+vErrors = noted(vErrors, instancePath+path254 + i3+path251 + i5, 2);
 errors++;
 }
 var _valid2 = _errs48 === errors;
 valid11 = valid11 || _valid2;
 if(!valid11){
-vErrors = noted(vErrors, instancePath+path247 + i3+path244 + i5, 10);
+vErrors = noted(vErrors, instancePath+path254 + i3+path251 + i5, 10);
 errors++;
 validate42.errors = vErrors;
 return false;
@@ -12397,7 +12456,7 @@ break;
 }
 }
 else {
-return refuse(validate42, instancePath+path247 + i3+path243, 14);
+return refuse(validate42, instancePath+path254 + i3+path250, 14);
 }
 }
 var valid7 = _errs42 === errors;
@@ -12409,10 +12468,10 @@ if(valid7){
 let data17 = data11.action;
 const _errs50 = errors;
 if(!isString(data17)){
-return refuse(validate42, instancePath+path247 + i3+path245, 1);
+return refuse(validate42, instancePath+path254 + i3+path252, 1);
 }
 if(!(((data17 === "accept") || (data17 === "drop")) || (data17 === "reject"))){
-return refuse(validate42, instancePath+path247 + i3+path245, 49);
+return refuse(validate42, instancePath+path254 + i3+path252, 50);
 }
 var valid7 = _errs50 === errors;
 if(valid7){
@@ -12421,17 +12480,17 @@ let data18 = data11.comment;
 const _errs52 = errors;
 if(true){
 if(isString(data18)){
-if(!pattern138.test(data18)){
-return refuse(validate42, instancePath+path247 + i3+path235, 137);
+if(!pattern137.test(data18)){
+return refuse(validate42, instancePath+path254 + i3+path242, 137);
 }
 else {
 if(isLonger(data18, 100)){
-return refuse(validate42, instancePath+path247 + i3+path235, 73);
+return refuse(validate42, instancePath+path254 + i3+path242, 73);
 }
 }
 }
 else {
-return refuse(validate42, instancePath+path247 + i3+path235, 1);
+return refuse(validate42, instancePath+path254 + i3+path242, 1);
 }
 }
 var valid7 = _errs52 === errors;
@@ -12445,12 +12504,12 @@ let data19 = data11.user;
 const _errs54 = errors;
 if(true){
 if(isString(data19)){
-if(!pattern63.test(data19)){
-return refuse(validate42, instancePath+path247 + i3+path168, 87);
+if(!pattern62.test(data19)){
+return refuse(validate42, instancePath+path254 + i3+path175, 87);
 }
 }
 else {
-return refuse(validate42, instancePath+path247 + i3+path168, 1);
+return refuse(validate42, instancePath+path254 + i3+path175, 1);
 }
 }
 var valid7 = _errs54 === errors;
@@ -12466,7 +12525,7 @@ var valid7 = true;
 }
 }
 else {
-return refuse(validate42, instancePath+path247 + i3, 18);
+return refuse(validate42, instancePath+path254 + i3, 18);
 }
 }
 var valid6 = _errs29 === errors;
@@ -12477,7 +12536,7 @@ break;
 }
 }
 else {
-return refuse(validate42, instancePath+path246, 14);
+return refuse(validate42, instancePath+path253, 14);
 }
 }
 var valid0 = _errs27 === errors;
@@ -12485,10 +12544,10 @@ if(valid0){
 let data20 = data.ingressPolicy;
 const _errs56 = errors;
 if(!isString(data20)){
-return refuse(validate42, instancePath+path248, 1);
+return refuse(validate42, instancePath+path255, 1);
 }
 if(!((data20 === "accept") || (data20 === "drop"))){
-return refuse(validate42, instancePath+path248, 49);
+return refuse(validate42, instancePath+path255, 50);
 }
 var valid0 = _errs56 === errors;
 if(valid0){
@@ -12496,10 +12555,10 @@ if(data.publishedPorts !== undefined){
 let data21 = data.publishedPorts;
 const _errs58 = errors;
 if(!isString(data21)){
-return refuse(validate42, instancePath+path249, 1);
+return refuse(validate42, instancePath+path256, 1);
 }
 if(!((data21 === "filter") || (data21 === "open"))){
-return refuse(validate42, instancePath+path249, 49);
+return refuse(validate42, instancePath+path256, 50);
 }
 var valid0 = _errs58 === errors;
 }
@@ -12510,10 +12569,10 @@ if(valid0){
 let data22 = data.egressPolicy;
 const _errs60 = errors;
 if(!isString(data22)){
-return refuse(validate42, instancePath+path250, 1);
+return refuse(validate42, instancePath+path257, 1);
 }
 if(!((data22 === "accept") || (data22 === "drop"))){
-return refuse(validate42, instancePath+path250, 49);
+return refuse(validate42, instancePath+path257, 50);
 }
 var valid0 = _errs60 === errors;
 if(valid0){
@@ -12526,16 +12585,16 @@ if(valid0){
 let data24 = data.undoAfterMs;
 const _errs64 = errors;
 if(!(isInteger(data24))){
-return refuse(validate42, instancePath+path251, 3);
+return refuse(validate42, instancePath+path258, 3);
 }
 if(errors === _errs64){
 if(isNumber(data24)){
 if(data24 > 600000 || isNaN(data24)){
-return refuse(validate42, instancePath+path251, 15);
+return refuse(validate42, instancePath+path258, 15);
 }
 else {
 if(data24 < 10000 || isNaN(data24)){
-return refuse(validate42, instancePath+path251, 138);
+return refuse(validate42, instancePath+path258, 138);
 }
 }
 }
@@ -12561,8 +12620,8 @@ return errors === 0;
 
 export const params_git = validate43;
 const schema53 = {};
-const pattern144 = new RegExp("^[^-\\s][^\\n\\r\\0]*$", "u");
-const pattern145 = new RegExp("^[\\w][\\w.+/@-]*$", "u");
+const pattern143 = new RegExp("^[^-\\s][^\\n\\r\\0]*$", "u");
+const pattern144 = new RegExp("^[\\w][\\w.+/@-]*$", "u");
 
 function validate43(data, {instancePath=""}={}){
 let vErrors = null;
@@ -12587,17 +12646,17 @@ let data0 = data.path;
 const _errs2 = errors;
 if(true){
 if(isString(data0)){
-if(!pattern46.test(data0)){
-return refuse(validate43, instancePath+path65, 71);
+if(!pattern45.test(data0)){
+return refuse(validate43, instancePath+path71, 71);
 }
 else {
 if(isLonger(data0, 4096)){
-return refuse(validate43, instancePath+path65, 34);
+return refuse(validate43, instancePath+path71, 34);
 }
 }
 }
 else {
-return refuse(validate43, instancePath+path65, 1);
+return refuse(validate43, instancePath+path71, 1);
 }
 }
 var valid0 = _errs2 === errors;
@@ -12611,17 +12670,17 @@ let data1 = data.repository;
 const _errs4 = errors;
 if(true){
 if(isString(data1)){
-if(!pattern144.test(data1)){
-return refuse(validate43, instancePath+path252, 139);
+if(!pattern143.test(data1)){
+return refuse(validate43, instancePath+path259, 139);
 }
 else {
 if(isLonger(data1, 2048)){
-return refuse(validate43, instancePath+path252, 47);
+return refuse(validate43, instancePath+path259, 48);
 }
 }
 }
 else {
-return refuse(validate43, instancePath+path252, 1);
+return refuse(validate43, instancePath+path259, 1);
 }
 }
 var valid0 = _errs4 === errors;
@@ -12635,17 +12694,17 @@ let data2 = data.ref;
 const _errs6 = errors;
 if(true){
 if(isString(data2)){
-if(!pattern145.test(data2)){
-return refuse(validate43, instancePath+path253, 140);
+if(!pattern144.test(data2)){
+return refuse(validate43, instancePath+path260, 140);
 }
 else {
 if(isLonger(data2, 255)){
-return refuse(validate43, instancePath+path253, 42);
+return refuse(validate43, instancePath+path260, 43);
 }
 }
 }
 else {
-return refuse(validate43, instancePath+path253, 1);
+return refuse(validate43, instancePath+path260, 1);
 }
 }
 var valid0 = _errs6 === errors;
@@ -12669,16 +12728,16 @@ if(data.depth !== undefined){
 let data4 = data.depth;
 const _errs10 = errors;
 if(!(isInteger(data4))){
-return refuse(validate43, instancePath+path254, 3);
+return refuse(validate43, instancePath+path261, 3);
 }
 if(errors === _errs10){
 if(isNumber(data4)){
 if(data4 > 9007199254740991 || isNaN(data4)){
-return refuse(validate43, instancePath+path254, 4);
+return refuse(validate43, instancePath+path261, 4);
 }
 else {
 if(data4 < 1 || isNaN(data4)){
-return refuse(validate43, instancePath+path254, 5);
+return refuse(validate43, instancePath+path261, 5);
 }
 }
 }
@@ -12694,12 +12753,12 @@ let data5 = data.user;
 const _errs12 = errors;
 if(true){
 if(isString(data5)){
-if(!pattern63.test(data5)){
-return refuse(validate43, instancePath+path168, 87);
+if(!pattern62.test(data5)){
+return refuse(validate43, instancePath+path175, 87);
 }
 }
 else {
-return refuse(validate43, instancePath+path168, 1);
+return refuse(validate43, instancePath+path175, 1);
 }
 }
 var valid0 = _errs12 === errors;
@@ -12717,19 +12776,19 @@ for(const key1 in data6){
 const _errs16 = errors;
 if(true){
 if(isString(key1)){
-if(!pattern80.test(key1)){
-vErrors = noted(vErrors, instancePath+path193, 102);
+if(!pattern79.test(key1)){
+vErrors = noted(vErrors, instancePath+path200, 102);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path193, 1);
+vErrors = noted(vErrors, instancePath+path200, 1);
 errors++;
 }
 }
 var valid1 = _errs16 === errors;
 if(!valid1){
-vErrors = noted(vErrors, instancePath+path193, 64);
+vErrors = noted(vErrors, instancePath+path200, 65);
 errors++;
 validate43.errors = vErrors;
 return false;
@@ -12743,11 +12802,11 @@ const _errs19 = errors;
 if(true){
 if(isString(data7)){
 if(isLonger(data7, 65536)){
-return refuse(validate43, instancePath+path194 + key2.replace(/[~/]/g, escaped), 27);
+return refuse(validate43, instancePath+path201 + key2.replace(/[~/]/g, escaped), 27);
 }
 }
 else {
-return refuse(validate43, instancePath+path194 + key2.replace(/[~/]/g, escaped), 1);
+return refuse(validate43, instancePath+path201 + key2.replace(/[~/]/g, escaped), 1);
 }
 }
 var valid2 = _errs19 === errors;
@@ -12758,7 +12817,7 @@ break;
 }
 }
 else {
-return refuse(validate43, instancePath+path193, 18);
+return refuse(validate43, instancePath+path200, 18);
 }
 }
 var valid0 = _errs14 === errors;
@@ -12785,7 +12844,7 @@ return errors === 0;
 
 export const params_group = validate44;
 const schema54 = {};
-const pattern148 = new RegExp("^[A-Za-z_][A-Za-z0-9_.-]*\\$?$", "u");
+const pattern147 = new RegExp("^[A-Za-z_][A-Za-z0-9_.-]*\\$?$", "u");
 
 function validate44(data, {instancePath=""}={}){
 let vErrors = null;
@@ -12811,7 +12870,7 @@ if(data.name !== undefined){
 let data0 = data.name;
 if(true){
 if(isString(data0)){
-if(!pattern148.test(data0)){
+if(!pattern147.test(data0)){
 return refuse(validate44, instancePath+path22, 141);
 }
 else {
@@ -12831,16 +12890,16 @@ if(true){
 if(data.gid !== undefined){
 let data1 = data.gid;
 if(!(isInteger(data1))){
-return refuse(validate44, instancePath+path255, 3);
+return refuse(validate44, instancePath+path262, 3);
 }
 if(true){
 if(isNumber(data1)){
 if(data1 > 4294967294 || isNaN(data1)){
-return refuse(validate44, instancePath+path255, 143);
+return refuse(validate44, instancePath+path262, 143);
 }
 else {
 if(data1 < 0 || isNaN(data1)){
-return refuse(validate44, instancePath+path255, 7);
+return refuse(validate44, instancePath+path262, 7);
 }
 }
 }
@@ -12850,7 +12909,7 @@ else {
 }
 if(true){
 if(typeof data.system !== "boolean"){
-return refuse(validate44, instancePath+path256, 28);
+return refuse(validate44, instancePath+path263, 28);
 }
 }
 }
@@ -12901,17 +12960,17 @@ if(data.path !== undefined){
 let data0 = data.path;
 if(true){
 if(isString(data0)){
-if(!pattern46.test(data0)){
-return refuse(validate45, instancePath+path65, 71);
+if(!pattern45.test(data0)){
+return refuse(validate45, instancePath+path71, 71);
 }
 else {
 if(isLonger(data0, 4096)){
-return refuse(validate45, instancePath+path65, 34);
+return refuse(validate45, instancePath+path71, 34);
 }
 }
 }
 else {
-return refuse(validate45, instancePath+path65, 1);
+return refuse(validate45, instancePath+path71, 1);
 }
 }
 }
@@ -12939,11 +12998,11 @@ let data2 = data.apply;
 if(true){
 if(isArray(data2)){
 if(data2.length > 256){
-return refuse(validate45, instancePath+path257, 51);
+return refuse(validate45, instancePath+path264, 52);
 }
 else {
 if(data2.length < 1){
-return refuse(validate45, instancePath+path257, 41);
+return refuse(validate45, instancePath+path264, 42);
 }
 else {
 const len0 = data2.length;
@@ -12952,11 +13011,11 @@ let data3 = data2[i0];
 if(true){
 if(isString(data3)){
 if(isLonger(data3, 65536)){
-return refuse(validate45, instancePath+path258 + i0, 27);
+return refuse(validate45, instancePath+path265 + i0, 27);
 }
 }
 else {
-return refuse(validate45, instancePath+path258 + i0, 1);
+return refuse(validate45, instancePath+path265 + i0, 1);
 }
 }
 if(!true){
@@ -12967,7 +13026,7 @@ break;
 }
 }
 else {
-return refuse(validate45, instancePath+path257, 14);
+return refuse(validate45, instancePath+path264, 14);
 }
 }
 }
@@ -12977,39 +13036,39 @@ if(true){
 let data4 = data.owner;
 if(true){
 if(isString(data4)){
-if(!pattern63.test(data4)){
-return refuse(validate45, instancePath+path158, 87);
+if(!pattern62.test(data4)){
+return refuse(validate45, instancePath+path165, 87);
 }
 }
 else {
-return refuse(validate45, instancePath+path158, 1);
+return refuse(validate45, instancePath+path165, 1);
 }
 }
 if(true){
 let data5 = data.group;
 if(true){
 if(isString(data5)){
-if(!pattern63.test(data5)){
-return refuse(validate45, instancePath+path72, 87);
+if(!pattern62.test(data5)){
+return refuse(validate45, instancePath+path78, 87);
 }
 }
 else {
-return refuse(validate45, instancePath+path72, 1);
+return refuse(validate45, instancePath+path78, 1);
 }
 }
 if(true){
 let data6 = data.mode;
 if(!(isInteger(data6))){
-return refuse(validate45, instancePath+path153, 3);
+return refuse(validate45, instancePath+path160, 3);
 }
 if(true){
 if(isNumber(data6)){
 if(data6 > 4095 || isNaN(data6)){
-return refuse(validate45, instancePath+path153, 84);
+return refuse(validate45, instancePath+path160, 84);
 }
 else {
 if(data6 < 0 || isNaN(data6)){
-return refuse(validate45, instancePath+path153, 7);
+return refuse(validate45, instancePath+path160, 7);
 }
 }
 }
@@ -13020,11 +13079,11 @@ let data7 = data.validate;
 if(true){
 if(isArray(data7)){
 if(data7.length > 256){
-return refuse(validate45, instancePath+path236, 51);
+return refuse(validate45, instancePath+path243, 52);
 }
 else {
 if(data7.length < 1){
-return refuse(validate45, instancePath+path236, 41);
+return refuse(validate45, instancePath+path243, 42);
 }
 else {
 const len1 = data7.length;
@@ -13033,11 +13092,11 @@ let data8 = data7[i1];
 if(true){
 if(isString(data8)){
 if(isLonger(data8, 65536)){
-return refuse(validate45, instancePath+path237 + i1, 27);
+return refuse(validate45, instancePath+path244 + i1, 27);
 }
 }
 else {
-return refuse(validate45, instancePath+path237 + i1, 1);
+return refuse(validate45, instancePath+path244 + i1, 1);
 }
 }
 if(!true){
@@ -13048,7 +13107,7 @@ break;
 }
 }
 else {
-return refuse(validate45, instancePath+path236, 14);
+return refuse(validate45, instancePath+path243, 14);
 }
 }
 }
@@ -13057,16 +13116,16 @@ else {
 if(true){
 let data9 = data.undoAfterMs;
 if(!(isInteger(data9))){
-return refuse(validate45, instancePath+path251, 3);
+return refuse(validate45, instancePath+path258, 3);
 }
 if(true){
 if(isNumber(data9)){
 if(data9 > 600000 || isNaN(data9)){
-return refuse(validate45, instancePath+path251, 15);
+return refuse(validate45, instancePath+path258, 15);
 }
 else {
 if(data9 < 10000 || isNaN(data9)){
-return refuse(validate45, instancePath+path251, 138);
+return refuse(validate45, instancePath+path258, 138);
 }
 }
 }
@@ -13091,7 +13150,7 @@ return errors === 0;
 
 export const params_hostname = validate46;
 const schema56 = {};
-const pattern152 = new RegExp("^[A-Za-z0-9]([A-Za-z0-9-]*[A-Za-z0-9])?(\\.[A-Za-z0-9]([A-Za-z0-9-]*[A-Za-z0-9])?)*$", "u");
+const pattern151 = new RegExp("^[A-Za-z0-9]([A-Za-z0-9-]*[A-Za-z0-9])?(\\.[A-Za-z0-9]([A-Za-z0-9-]*[A-Za-z0-9])?)*$", "u");
 
 function validate46(data, {instancePath=""}={}){
 let vErrors = null;
@@ -13114,7 +13173,7 @@ if(data.name !== undefined){
 let data0 = data.name;
 if(true){
 if(isString(data0)){
-if(!pattern152.test(data0)){
+if(!pattern151.test(data0)){
 return refuse(validate46, instancePath+path22, 144);
 }
 else {
@@ -13141,9 +13200,9 @@ return errors === 0;
 
 export const params_hostsEntry = validate47;
 const schema57 = {};
-const pattern153 = new RegExp("^[A-Za-z0-9_]([A-Za-z0-9_-]*[A-Za-z0-9_])?(\\.[A-Za-z0-9_]([A-Za-z0-9_-]*[A-Za-z0-9_])?)*$", "u");
-const pattern154 = new RegExp("^(?:(?:25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9][0-9]|[0-9])\\.){3}(?:25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9][0-9]|[0-9])$", "u");
-const pattern155 = new RegExp("^(([0-9a-fA-F]{1,4}:){7}[0-9a-fA-F]{1,4}|([0-9a-fA-F]{1,4}:){1,7}:|([0-9a-fA-F]{1,4}:){1,6}:[0-9a-fA-F]{1,4}|([0-9a-fA-F]{1,4}:){1,5}(:[0-9a-fA-F]{1,4}){1,2}|([0-9a-fA-F]{1,4}:){1,4}(:[0-9a-fA-F]{1,4}){1,3}|([0-9a-fA-F]{1,4}:){1,3}(:[0-9a-fA-F]{1,4}){1,4}|([0-9a-fA-F]{1,4}:){1,2}(:[0-9a-fA-F]{1,4}){1,5}|[0-9a-fA-F]{1,4}:((:[0-9a-fA-F]{1,4}){1,6})|:((:[0-9a-fA-F]{1,4}){1,7}|:))$", "u");
+const pattern152 = new RegExp("^[A-Za-z0-9_]([A-Za-z0-9_-]*[A-Za-z0-9_])?(\\.[A-Za-z0-9_]([A-Za-z0-9_-]*[A-Za-z0-9_])?)*$", "u");
+const pattern153 = new RegExp("^(?:(?:25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9][0-9]|[0-9])\\.){3}(?:25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9][0-9]|[0-9])$", "u");
+const pattern154 = new RegExp("^(([0-9a-fA-F]{1,4}:){7}[0-9a-fA-F]{1,4}|([0-9a-fA-F]{1,4}:){1,7}:|([0-9a-fA-F]{1,4}:){1,6}:[0-9a-fA-F]{1,4}|([0-9a-fA-F]{1,4}:){1,5}(:[0-9a-fA-F]{1,4}){1,2}|([0-9a-fA-F]{1,4}:){1,4}(:[0-9a-fA-F]{1,4}){1,3}|([0-9a-fA-F]{1,4}:){1,3}(:[0-9a-fA-F]{1,4}){1,4}|([0-9a-fA-F]{1,4}:){1,2}(:[0-9a-fA-F]{1,4}){1,5}|[0-9a-fA-F]{1,4}:((:[0-9a-fA-F]{1,4}){1,6})|:((:[0-9a-fA-F]{1,4}){1,7}|:))$", "u");
 
 function validate47(data, {instancePath=""}={}){
 let vErrors = null;
@@ -13171,12 +13230,12 @@ let data0 = data.name;
 const _errs2 = errors;
 if(true){
 if(isString(data0)){
-if(!pattern153.test(data0)){
+if(!pattern152.test(data0)){
 return refuse(validate47, instancePath+path22, 145);
 }
 else {
 if(isLonger(data0, 253)){
-return refuse(validate47, instancePath+path22, 53);
+return refuse(validate47, instancePath+path22, 54);
 }
 }
 }
@@ -13202,13 +13261,13 @@ const _errs8 = errors;
 if(true){
 if(errors === _errs8){
 if(isString(data1)){
-if(!pattern154.test(data1)){
-vErrors = noted(vErrors, instancePath+path259, 146);
+if(!pattern153.test(data1)){
+vErrors = noted(vErrors, instancePath+path266, 146);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path259, 1);
+vErrors = noted(vErrors, instancePath+path266, 1);
 errors++;
 }
 }
@@ -13219,13 +13278,13 @@ const _errs10 = errors;
 if(true){
 if(errors === _errs10){
 if(isString(data1)){
-if(!pattern155.test(data1)){
-vErrors = noted(vErrors, instancePath+path259, 147);
+if(!pattern154.test(data1)){
+vErrors = noted(vErrors, instancePath+path266, 147);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path259, 1);
+vErrors = noted(vErrors, instancePath+path266, 1);
 errors++;
 }
 }
@@ -13233,7 +13292,7 @@ errors++;
 var _valid1 = _errs10 === errors;
 valid2 = valid2 || _valid1;
 if(!valid2){
-vErrors = noted(vErrors, instancePath+path259, 10);
+vErrors = noted(vErrors, instancePath+path266, 10);
 errors++;
 }
 else {
@@ -13253,12 +13312,12 @@ const _errs12 = errors;
 if(true){
 if(isArray(data1)){
 if(data1.length > 16){
-vErrors = noted(vErrors, instancePath+path259, 37);
+vErrors = noted(vErrors, instancePath+path266, 38);
 errors++;
 }
 else {
 if(data1.length < 1){
-vErrors = noted(vErrors, instancePath+path259, 41);
+vErrors = noted(vErrors, instancePath+path266, 42);
 errors++;
 }
 else {
@@ -13273,13 +13332,13 @@ const _errs16 = errors;
 if(true){
 if(errors === _errs16){
 if(isString(data2)){
-if(!pattern154.test(data2)){
-vErrors = noted(vErrors, instancePath+path260 + i0, 146);
+if(!pattern153.test(data2)){
+vErrors = noted(vErrors, instancePath+path267 + i0, 146);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path260 + i0, 1);
+vErrors = noted(vErrors, instancePath+path267 + i0, 1);
 errors++;
 }
 }
@@ -13290,13 +13349,13 @@ const _errs18 = errors;
 if(true){
 if(errors === _errs18){
 if(isString(data2)){
-if(!pattern155.test(data2)){
-vErrors = noted(vErrors, instancePath+path260 + i0, 147);
+if(!pattern154.test(data2)){
+vErrors = noted(vErrors, instancePath+path267 + i0, 147);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path260 + i0, 1);
+vErrors = noted(vErrors, instancePath+path267 + i0, 1);
 errors++;
 }
 }
@@ -13304,7 +13363,7 @@ errors++;
 var _valid2 = _errs18 === errors;
 valid4 = valid4 || _valid2;
 if(!valid4){
-vErrors = noted(vErrors, instancePath+path260 + i0, 10);
+vErrors = noted(vErrors, instancePath+path267 + i0, 10);
 errors++;
 }
 else {
@@ -13327,14 +13386,14 @@ break;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path259, 14);
+vErrors = noted(vErrors, instancePath+path266, 14);
 errors++;
 }
 }
 var _valid0 = _errs12 === errors;
 valid1 = valid1 || _valid0;
 if(!valid1){
-vErrors = noted(vErrors, instancePath+path259, 10);
+vErrors = noted(vErrors, instancePath+path266, 10);
 errors++;
 validate47.errors = vErrors;
 return false;
@@ -13361,7 +13420,7 @@ const _errs20 = errors;
 if(true){
 if(isArray(data3)){
 if(data3.length > 50){
-return refuse(validate47, instancePath+path261, 78);
+return refuse(validate47, instancePath+path268, 78);
 }
 else {
 var valid5 = true;
@@ -13371,17 +13430,17 @@ let data4 = data3[i1];
 const _errs22 = errors;
 if(true){
 if(isString(data4)){
-if(!pattern153.test(data4)){
-return refuse(validate47, instancePath+path262 + i1, 145);
+if(!pattern152.test(data4)){
+return refuse(validate47, instancePath+path269 + i1, 145);
 }
 else {
 if(isLonger(data4, 253)){
-return refuse(validate47, instancePath+path262 + i1, 53);
+return refuse(validate47, instancePath+path269 + i1, 54);
 }
 }
 }
 else {
-return refuse(validate47, instancePath+path262 + i1, 1);
+return refuse(validate47, instancePath+path269 + i1, 1);
 }
 }
 var valid5 = _errs22 === errors;
@@ -13392,7 +13451,7 @@ break;
 }
 }
 else {
-return refuse(validate47, instancePath+path261, 14);
+return refuse(validate47, instancePath+path268, 14);
 }
 }
 var valid0 = _errs20 === errors;
@@ -13432,10 +13491,10 @@ if(true){
 if(data.enabled !== undefined){
 let data0 = data.enabled;
 if(!isString(data0)){
-return refuse(validate48, instancePath+path263, 1);
+return refuse(validate48, instancePath+path270, 1);
 }
 if(!(((data0 === "always") || (data0 === "madvise")) || (data0 === "never"))){
-return refuse(validate48, instancePath+path263, 49);
+return refuse(validate48, instancePath+path270, 50);
 }
 }
 else {
@@ -13444,10 +13503,10 @@ if(true){
 if(data.defrag !== undefined){
 let data1 = data.defrag;
 if(!isString(data1)){
-return refuse(validate48, instancePath+path264, 1);
+return refuse(validate48, instancePath+path271, 1);
 }
 if(!(((((data1 === "always") || (data1 === "defer")) || (data1 === "defer+madvise")) || (data1 === "madvise")) || (data1 === "never"))){
-return refuse(validate48, instancePath+path264, 49);
+return refuse(validate48, instancePath+path271, 50);
 }
 }
 else {
@@ -13466,8 +13525,8 @@ return errors === 0;
 
 export const params_kernelModule = validate49;
 const schema59 = {};
-const pattern159 = new RegExp("^[A-Za-z0-9_-]{1,64}$", "u");
-const pattern161 = new RegExp("^[^\\s\"#\\\\]+$", "u");
+const pattern158 = new RegExp("^[A-Za-z0-9_-]{1,64}$", "u");
+const pattern160 = new RegExp("^[^\\s\"#\\\\]+$", "u");
 
 function validate49(data, {instancePath=""}={}){
 let vErrors = null;
@@ -13495,7 +13554,7 @@ let data0 = data.name;
 const _errs2 = errors;
 if(true){
 if(isString(data0)){
-if(!pattern159.test(data0)){
+if(!pattern158.test(data0)){
 return refuse(validate49, instancePath+path22, 148);
 }
 }
@@ -13517,19 +13576,19 @@ for(const key1 in data1){
 const _errs6 = errors;
 if(true){
 if(isString(key1)){
-if(!pattern159.test(key1)){
-vErrors = noted(vErrors, instancePath+path169, 148);
+if(!pattern158.test(key1)){
+vErrors = noted(vErrors, instancePath+path176, 148);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path169, 1);
+vErrors = noted(vErrors, instancePath+path176, 1);
 errors++;
 }
 }
 var valid1 = _errs6 === errors;
 if(!valid1){
-vErrors = noted(vErrors, instancePath+path169, 64);
+vErrors = noted(vErrors, instancePath+path176, 65);
 errors++;
 validate49.errors = vErrors;
 return false;
@@ -13542,17 +13601,17 @@ let data2 = data1[key2];
 const _errs9 = errors;
 if(true){
 if(isString(data2)){
-if(!pattern161.test(data2)){
-return refuse(validate49, instancePath+path206 + key2.replace(/[~/]/g, escaped), 149);
+if(!pattern160.test(data2)){
+return refuse(validate49, instancePath+path213 + key2.replace(/[~/]/g, escaped), 149);
 }
 else {
 if(isLonger(data2, 1024)){
-return refuse(validate49, instancePath+path206 + key2.replace(/[~/]/g, escaped), 39);
+return refuse(validate49, instancePath+path213 + key2.replace(/[~/]/g, escaped), 40);
 }
 }
 }
 else {
-return refuse(validate49, instancePath+path206 + key2.replace(/[~/]/g, escaped), 1);
+return refuse(validate49, instancePath+path213 + key2.replace(/[~/]/g, escaped), 1);
 }
 }
 var valid2 = _errs9 === errors;
@@ -13563,7 +13622,7 @@ break;
 }
 }
 else {
-return refuse(validate49, instancePath+path169, 18);
+return refuse(validate49, instancePath+path176, 18);
 }
 }
 var valid0 = _errs4 === errors;
@@ -13593,7 +13652,7 @@ return errors === 0;
 
 export const params_limits = validate50;
 const schema60 = {};
-const pattern162 = new RegExp("^([@%]?[A-Za-z_][A-Za-z0-9_.-]*\\$?|[@%]?\\d+(:\\d*)?|[@%]?:\\d+|\\*|%)$", "u");
+const pattern161 = new RegExp("^([@%]?[A-Za-z_][A-Za-z0-9_.-]*\\$?|[@%]?\\d+(:\\d*)?|[@%]?:\\d+|\\*|%)$", "u");
 
 function validate50(data, {instancePath=""}={}){
 let vErrors = null;
@@ -13618,17 +13677,17 @@ let data0 = data.domain;
 const _errs2 = errors;
 if(true){
 if(isString(data0)){
-if(!pattern162.test(data0)){
-return refuse(validate50, instancePath+path265, 150);
+if(!pattern161.test(data0)){
+return refuse(validate50, instancePath+path272, 150);
 }
 else {
 if(isLonger(data0, 100)){
-return refuse(validate50, instancePath+path265, 73);
+return refuse(validate50, instancePath+path272, 73);
 }
 }
 }
 else {
-return refuse(validate50, instancePath+path265, 1);
+return refuse(validate50, instancePath+path272, 1);
 }
 }
 var valid0 = _errs2 === errors;
@@ -13645,16 +13704,16 @@ if(isTable(data1)){
 for(const key1 in data1){
 const _errs6 = errors;
 if(!isString(key1)){
-vErrors = noted(vErrors, instancePath+path266, 1);
+vErrors = noted(vErrors, instancePath+path273, 1);
 errors++;
 }
 if(!(((((((((((((((((((key1 === "core") || (key1 === "data")) || (key1 === "fsize")) || (key1 === "memlock")) || (key1 === "nofile")) || (key1 === "rss")) || (key1 === "stack")) || (key1 === "cpu")) || (key1 === "nproc")) || (key1 === "as")) || (key1 === "maxlogins")) || (key1 === "maxsyslogins")) || (key1 === "nonewprivs")) || (key1 === "priority")) || (key1 === "locks")) || (key1 === "sigpending")) || (key1 === "msgqueue")) || (key1 === "nice")) || (key1 === "rtprio"))){
-vErrors = noted(vErrors, instancePath+path266, 49);
+vErrors = noted(vErrors, instancePath+path273, 50);
 errors++;
 }
 var valid1 = _errs6 === errors;
 if(!valid1){
-vErrors = noted(vErrors, instancePath+path266, 64);
+vErrors = noted(vErrors, instancePath+path273, 65);
 errors++;
 validate50.errors = vErrors;
 return false;
@@ -13669,18 +13728,18 @@ const _errs10 = errors;
 let valid3 = false;
 const _errs11 = errors;
 if(!(isInteger(data2))){
-vErrors = noted(vErrors, instancePath+path267 + key2.replace(/[~/]/g, escaped), 3);
+vErrors = noted(vErrors, instancePath+path274 + key2.replace(/[~/]/g, escaped), 3);
 errors++;
 }
 if(errors === _errs11){
 if(isNumber(data2)){
 if(data2 > 9007199254740991 || isNaN(data2)){
-vErrors = noted(vErrors, instancePath+path267 + key2.replace(/[~/]/g, escaped), 4);
+vErrors = noted(vErrors, instancePath+path274 + key2.replace(/[~/]/g, escaped), 4);
 errors++;
 }
 else {
 if(data2 < -20 || isNaN(data2)){
-vErrors = noted(vErrors, instancePath+path267 + key2.replace(/[~/]/g, escaped), 151);
+vErrors = noted(vErrors, instancePath+path274 + key2.replace(/[~/]/g, escaped), 151);
 errors++;
 }
 }
@@ -13690,17 +13749,17 @@ var _valid0 = _errs11 === errors;
 valid3 = valid3 || _valid0;
 const _errs13 = errors;
 if(!isString(data2)){
-vErrors = noted(vErrors, instancePath+path267 + key2.replace(/[~/]/g, escaped), 1);
+vErrors = noted(vErrors, instancePath+path274 + key2.replace(/[~/]/g, escaped), 1);
 errors++;
 }
 if("unlimited" !== data2){
-vErrors = noted(vErrors, instancePath+path267 + key2.replace(/[~/]/g, escaped), 2);
+vErrors = noted(vErrors, instancePath+path274 + key2.replace(/[~/]/g, escaped), 2);
 errors++;
 }
 var _valid0 = _errs13 === errors;
 valid3 = valid3 || _valid0;
 if(!valid3){
-vErrors = noted(vErrors, instancePath+path267 + key2.replace(/[~/]/g, escaped), 10);
+vErrors = noted(vErrors, instancePath+path274 + key2.replace(/[~/]/g, escaped), 10);
 errors++;
 validate50.errors = vErrors;
 return false;
@@ -13724,7 +13783,7 @@ break;
 }
 }
 else {
-return refuse(validate50, instancePath+path266, 18);
+return refuse(validate50, instancePath+path273, 18);
 }
 }
 var valid0 = _errs4 === errors;
@@ -13741,16 +13800,16 @@ if(isTable(data3)){
 for(const key3 in data3){
 const _errs17 = errors;
 if(!isString(key3)){
-vErrors = noted(vErrors, instancePath+path268, 1);
+vErrors = noted(vErrors, instancePath+path275, 1);
 errors++;
 }
 if(!(((((((((((((((((((key3 === "core") || (key3 === "data")) || (key3 === "fsize")) || (key3 === "memlock")) || (key3 === "nofile")) || (key3 === "rss")) || (key3 === "stack")) || (key3 === "cpu")) || (key3 === "nproc")) || (key3 === "as")) || (key3 === "maxlogins")) || (key3 === "maxsyslogins")) || (key3 === "nonewprivs")) || (key3 === "priority")) || (key3 === "locks")) || (key3 === "sigpending")) || (key3 === "msgqueue")) || (key3 === "nice")) || (key3 === "rtprio"))){
-vErrors = noted(vErrors, instancePath+path268, 49);
+vErrors = noted(vErrors, instancePath+path275, 50);
 errors++;
 }
 var valid4 = _errs17 === errors;
 if(!valid4){
-vErrors = noted(vErrors, instancePath+path268, 64);
+vErrors = noted(vErrors, instancePath+path275, 65);
 errors++;
 validate50.errors = vErrors;
 return false;
@@ -13765,18 +13824,18 @@ const _errs21 = errors;
 let valid6 = false;
 const _errs22 = errors;
 if(!(isInteger(data4))){
-vErrors = noted(vErrors, instancePath+path269 + key4.replace(/[~/]/g, escaped), 3);
+vErrors = noted(vErrors, instancePath+path276 + key4.replace(/[~/]/g, escaped), 3);
 errors++;
 }
 if(errors === _errs22){
 if(isNumber(data4)){
 if(data4 > 9007199254740991 || isNaN(data4)){
-vErrors = noted(vErrors, instancePath+path269 + key4.replace(/[~/]/g, escaped), 4);
+vErrors = noted(vErrors, instancePath+path276 + key4.replace(/[~/]/g, escaped), 4);
 errors++;
 }
 else {
 if(data4 < -20 || isNaN(data4)){
-vErrors = noted(vErrors, instancePath+path269 + key4.replace(/[~/]/g, escaped), 151);
+vErrors = noted(vErrors, instancePath+path276 + key4.replace(/[~/]/g, escaped), 151);
 errors++;
 }
 }
@@ -13786,17 +13845,17 @@ var _valid1 = _errs22 === errors;
 valid6 = valid6 || _valid1;
 const _errs24 = errors;
 if(!isString(data4)){
-vErrors = noted(vErrors, instancePath+path269 + key4.replace(/[~/]/g, escaped), 1);
+vErrors = noted(vErrors, instancePath+path276 + key4.replace(/[~/]/g, escaped), 1);
 errors++;
 }
 if("unlimited" !== data4){
-vErrors = noted(vErrors, instancePath+path269 + key4.replace(/[~/]/g, escaped), 2);
+vErrors = noted(vErrors, instancePath+path276 + key4.replace(/[~/]/g, escaped), 2);
 errors++;
 }
 var _valid1 = _errs24 === errors;
 valid6 = valid6 || _valid1;
 if(!valid6){
-vErrors = noted(vErrors, instancePath+path269 + key4.replace(/[~/]/g, escaped), 10);
+vErrors = noted(vErrors, instancePath+path276 + key4.replace(/[~/]/g, escaped), 10);
 errors++;
 validate50.errors = vErrors;
 return false;
@@ -13820,7 +13879,7 @@ break;
 }
 }
 else {
-return refuse(validate50, instancePath+path268, 18);
+return refuse(validate50, instancePath+path275, 18);
 }
 }
 var valid0 = _errs15 === errors;
@@ -13865,17 +13924,17 @@ if(data.path !== undefined){
 let data0 = data.path;
 if(true){
 if(isString(data0)){
-if(!pattern46.test(data0)){
-return refuse(validate51, instancePath+path65, 71);
+if(!pattern45.test(data0)){
+return refuse(validate51, instancePath+path71, 71);
 }
 else {
 if(isLonger(data0, 4096)){
-return refuse(validate51, instancePath+path65, 34);
+return refuse(validate51, instancePath+path71, 34);
 }
 }
 }
 else {
-return refuse(validate51, instancePath+path65, 1);
+return refuse(validate51, instancePath+path71, 1);
 }
 }
 }
@@ -13887,16 +13946,16 @@ let data1 = data.target;
 if(true){
 if(isString(data1)){
 if(isLonger(data1, 4095)){
-return refuse(validate51, instancePath+path270, 152);
+return refuse(validate51, instancePath+path277, 152);
 }
 else {
 if(data1.length < 1){
-return refuse(validate51, instancePath+path270, 21);
+return refuse(validate51, instancePath+path277, 21);
 }
 }
 }
 else {
-return refuse(validate51, instancePath+path270, 1);
+return refuse(validate51, instancePath+path277, 1);
 }
 }
 }
@@ -13978,24 +14037,24 @@ const _errs6 = errors;
 if(true){
 if(isString(key1)){
 if(isLonger(key1, 256)){
-vErrors = noted(vErrors, instancePath+path271, 50);
+vErrors = noted(vErrors, instancePath+path278, 51);
 errors++;
 }
 else {
 if(key1.length < 1){
-vErrors = noted(vErrors, instancePath+path271, 21);
+vErrors = noted(vErrors, instancePath+path278, 21);
 errors++;
 }
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path271, 1);
+vErrors = noted(vErrors, instancePath+path278, 1);
 errors++;
 }
 }
 var valid1 = _errs6 === errors;
 if(!valid1){
-vErrors = noted(vErrors, instancePath+path271, 64);
+vErrors = noted(vErrors, instancePath+path278, 65);
 errors++;
 validate52.errors = vErrors;
 return false;
@@ -14009,11 +14068,11 @@ const _errs9 = errors;
 if(true){
 if(isString(data2)){
 if(isLonger(data2, 65536)){
-return refuse(validate52, instancePath+path272 + key2.replace(/[~/]/g, escaped), 27);
+return refuse(validate52, instancePath+path279 + key2.replace(/[~/]/g, escaped), 27);
 }
 }
 else {
-return refuse(validate52, instancePath+path272 + key2.replace(/[~/]/g, escaped), 1);
+return refuse(validate52, instancePath+path279 + key2.replace(/[~/]/g, escaped), 1);
 }
 }
 var valid2 = _errs9 === errors;
@@ -14024,7 +14083,7 @@ break;
 }
 }
 else {
-return refuse(validate52, instancePath+path271, 18);
+return refuse(validate52, instancePath+path278, 18);
 }
 }
 var valid0 = _errs4 === errors;
@@ -14039,11 +14098,11 @@ const _errs11 = errors;
 if(true){
 if(isArray(data3)){
 if(data3.length > 256){
-return refuse(validate52, instancePath+path83, 51);
+return refuse(validate52, instancePath+path89, 52);
 }
 else {
 if(data3.length < 1){
-return refuse(validate52, instancePath+path83, 41);
+return refuse(validate52, instancePath+path89, 42);
 }
 else {
 var valid3 = true;
@@ -14054,11 +14113,11 @@ const _errs13 = errors;
 if(true){
 if(isString(data4)){
 if(isLonger(data4, 65536)){
-return refuse(validate52, instancePath+path161 + i0, 27);
+return refuse(validate52, instancePath+path168 + i0, 27);
 }
 }
 else {
-return refuse(validate52, instancePath+path161 + i0, 1);
+return refuse(validate52, instancePath+path168 + i0, 1);
 }
 }
 var valid3 = _errs13 === errors;
@@ -14070,7 +14129,7 @@ break;
 }
 }
 else {
-return refuse(validate52, instancePath+path83, 14);
+return refuse(validate52, instancePath+path89, 14);
 }
 }
 var valid0 = _errs11 === errors;
@@ -14085,16 +14144,16 @@ const _errs15 = errors;
 if(true){
 if(isString(data5)){
 if(isLonger(data5, 250)){
-return refuse(validate52, instancePath+path273, 31);
+return refuse(validate52, instancePath+path280, 31);
 }
 else {
 if(data5.length < 1){
-return refuse(validate52, instancePath+path273, 21);
+return refuse(validate52, instancePath+path280, 21);
 }
 }
 }
 else {
-return refuse(validate52, instancePath+path273, 1);
+return refuse(validate52, instancePath+path280, 1);
 }
 }
 var valid0 = _errs15 === errors;
@@ -14108,12 +14167,12 @@ let data6 = data.user;
 const _errs17 = errors;
 if(true){
 if(isString(data6)){
-if(!pattern63.test(data6)){
-return refuse(validate52, instancePath+path168, 87);
+if(!pattern62.test(data6)){
+return refuse(validate52, instancePath+path175, 87);
 }
 }
 else {
-return refuse(validate52, instancePath+path168, 1);
+return refuse(validate52, instancePath+path175, 1);
 }
 }
 var valid0 = _errs17 === errors;
@@ -14131,19 +14190,19 @@ for(const key3 in data7){
 const _errs21 = errors;
 if(true){
 if(isString(key3)){
-if(!pattern80.test(key3)){
-vErrors = noted(vErrors, instancePath+path193, 102);
+if(!pattern79.test(key3)){
+vErrors = noted(vErrors, instancePath+path200, 102);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path193, 1);
+vErrors = noted(vErrors, instancePath+path200, 1);
 errors++;
 }
 }
 var valid4 = _errs21 === errors;
 if(!valid4){
-vErrors = noted(vErrors, instancePath+path193, 64);
+vErrors = noted(vErrors, instancePath+path200, 65);
 errors++;
 validate52.errors = vErrors;
 return false;
@@ -14157,11 +14216,11 @@ const _errs24 = errors;
 if(true){
 if(isString(data8)){
 if(isLonger(data8, 65536)){
-return refuse(validate52, instancePath+path194 + key4.replace(/[~/]/g, escaped), 27);
+return refuse(validate52, instancePath+path201 + key4.replace(/[~/]/g, escaped), 27);
 }
 }
 else {
-return refuse(validate52, instancePath+path194 + key4.replace(/[~/]/g, escaped), 1);
+return refuse(validate52, instancePath+path201 + key4.replace(/[~/]/g, escaped), 1);
 }
 }
 var valid5 = _errs24 === errors;
@@ -14172,7 +14231,7 @@ break;
 }
 }
 else {
-return refuse(validate52, instancePath+path193, 18);
+return refuse(validate52, instancePath+path200, 18);
 }
 }
 var valid0 = _errs19 === errors;
@@ -14198,8 +14257,8 @@ return errors === 0;
 
 export const params_locale = validate53;
 const schema63 = {};
-const pattern166 = new RegExp("^([a-z]{2,3}_[A-Z]{2}(\\.[A-Za-z0-9-]+)?(@[a-z]+)?|C\\.UTF-8)$", "u");
-const pattern167 = new RegExp("^[A-Za-z0-9-]+$", "u");
+const pattern165 = new RegExp("^([a-z]{2,3}_[A-Z]{2}(\\.[A-Za-z0-9-]+)?(@[a-z]+)?|C\\.UTF-8)$", "u");
+const pattern166 = new RegExp("^[A-Za-z0-9-]+$", "u");
 
 function validate53(data, {instancePath=""}={}){
 let vErrors = null;
@@ -14228,7 +14287,7 @@ if(data.name !== undefined){
 let data0 = data.name;
 if(true){
 if(isString(data0)){
-if(!pattern166.test(data0)){
+if(!pattern165.test(data0)){
 return refuse(validate53, instancePath+path22, 153);
 }
 else {
@@ -14248,17 +14307,17 @@ if(true){
 let data1 = data.charset;
 if(true){
 if(isString(data1)){
-if(!pattern167.test(data1)){
-return refuse(validate53, instancePath+path274, 155);
+if(!pattern166.test(data1)){
+return refuse(validate53, instancePath+path281, 155);
 }
 else {
 if(isLonger(data1, 30)){
-return refuse(validate53, instancePath+path274, 156);
+return refuse(validate53, instancePath+path281, 156);
 }
 }
 }
 else {
-return refuse(validate53, instancePath+path274, 1);
+return refuse(validate53, instancePath+path281, 1);
 }
 }
 if(true){
@@ -14280,8 +14339,8 @@ return errors === 0;
 
 export const params_logRotate = validate54;
 const schema64 = {"properties":{"name":0,"paths":0,"every":0,"keep":0,"size":0,"compress":0,"copyTruncate":0,"create":0,"runAs":0,"afterwards":0}};
-const pattern169 = new RegExp("^\\/[^\\s\"{}\\\\]+$", "u");
-const pattern170 = new RegExp("^\\d{1,12}[kMG]?$", "u");
+const pattern168 = new RegExp("^\\/[^\\s\"{}\\\\]+$", "u");
+const pattern169 = new RegExp("^\\d{1,12}[kMG]?$", "u");
 
 function validate54(data, {instancePath=""}={}){
 let vErrors = null;
@@ -14316,7 +14375,7 @@ if(data.name !== undefined){
 let data0 = data.name;
 if(true){
 if(isString(data0)){
-if(!pattern103.test(data0)){
+if(!pattern102.test(data0)){
 return refuse(validate54, instancePath+path22, 113);
 }
 else {
@@ -14338,11 +14397,11 @@ let data1 = data.paths;
 if(true){
 if(isArray(data1)){
 if(data1.length > 100){
-return refuse(validate54, instancePath+path116, 68);
+return refuse(validate54, instancePath+path123, 37);
 }
 else {
 if(data1.length < 1){
-return refuse(validate54, instancePath+path116, 41);
+return refuse(validate54, instancePath+path123, 42);
 }
 else {
 const len0 = data1.length;
@@ -14350,12 +14409,12 @@ for(let i0=0; i0<len0; i0++){
 let data2 = data1[i0];
 if(true){
 if(isString(data2)){
-if(!pattern169.test(data2)){
-return refuse(validate54, instancePath+path275 + i0, 157);
+if(!pattern168.test(data2)){
+return refuse(validate54, instancePath+path282 + i0, 157);
 }
 }
 else {
-return refuse(validate54, instancePath+path275 + i0, 1);
+return refuse(validate54, instancePath+path282 + i0, 1);
 }
 }
 if(!true){
@@ -14366,7 +14425,7 @@ break;
 }
 }
 else {
-return refuse(validate54, instancePath+path116, 14);
+return refuse(validate54, instancePath+path123, 14);
 }
 }
 }
@@ -14375,24 +14434,24 @@ else {
 if(true){
 let data3 = data.every;
 if(!isString(data3)){
-return refuse(validate54, instancePath+path276, 1);
+return refuse(validate54, instancePath+path283, 1);
 }
 if(!(((((data3 === "hourly") || (data3 === "daily")) || (data3 === "weekly")) || (data3 === "monthly")) || (data3 === "yearly"))){
-return refuse(validate54, instancePath+path276, 49);
+return refuse(validate54, instancePath+path283, 50);
 }
 if(true){
 let data4 = data.keep;
 if(!(isInteger(data4))){
-return refuse(validate54, instancePath+path155, 3);
+return refuse(validate54, instancePath+path162, 3);
 }
 if(true){
 if(isNumber(data4)){
 if(data4 > 10000 || isNaN(data4)){
-return refuse(validate54, instancePath+path155, 158);
+return refuse(validate54, instancePath+path162, 158);
 }
 else {
 if(data4 < 0 || isNaN(data4)){
-return refuse(validate54, instancePath+path155, 7);
+return refuse(validate54, instancePath+path162, 7);
 }
 }
 }
@@ -14402,12 +14461,12 @@ if(data.size !== undefined){
 let data5 = data.size;
 if(true){
 if(isString(data5)){
-if(!pattern170.test(data5)){
-return refuse(validate54, instancePath+path93, 159);
+if(!pattern169.test(data5)){
+return refuse(validate54, instancePath+path99, 159);
 }
 }
 else {
-return refuse(validate54, instancePath+path93, 1);
+return refuse(validate54, instancePath+path99, 1);
 }
 }
 }
@@ -14428,12 +14487,12 @@ if(true){
 if(isTable(data8)){
 let missing1;
 if((((data8.mode === undefined) && (missing1 = "mode")) || ((data8.owner === undefined) && (missing1 = "owner"))) || ((data8.group === undefined) && (missing1 = "group"))){
-return refuse(validate54, instancePath+path277, lacking(missing1));
+return refuse(validate54, instancePath+path284, lacking(missing1));
 }
 else {
 for(const key1 in data8){
 if(!(((key1 === "mode") || (key1 === "owner")) || (key1 === "group"))){
-return refuse(validate54, instancePath+path277, 0);
+return refuse(validate54, instancePath+path284, 0);
 break;
 }
 }
@@ -14441,16 +14500,16 @@ if(true){
 if(data8.mode !== undefined){
 let data9 = data8.mode;
 if(!(isInteger(data9))){
-return refuse(validate54, instancePath+path278, 3);
+return refuse(validate54, instancePath+path285, 3);
 }
 if(true){
 if(isNumber(data9)){
 if(data9 > 4095 || isNaN(data9)){
-return refuse(validate54, instancePath+path278, 84);
+return refuse(validate54, instancePath+path285, 84);
 }
 else {
 if(data9 < 0 || isNaN(data9)){
-return refuse(validate54, instancePath+path278, 7);
+return refuse(validate54, instancePath+path285, 7);
 }
 }
 }
@@ -14463,12 +14522,12 @@ if(data8.owner !== undefined){
 let data10 = data8.owner;
 if(true){
 if(isString(data10)){
-if(!pattern63.test(data10)){
-return refuse(validate54, instancePath+path279, 87);
+if(!pattern62.test(data10)){
+return refuse(validate54, instancePath+path286, 87);
 }
 }
 else {
-return refuse(validate54, instancePath+path279, 1);
+return refuse(validate54, instancePath+path286, 1);
 }
 }
 }
@@ -14479,24 +14538,24 @@ if(data8.group !== undefined){
 let data11 = data8.group;
 if(true){
 if(isString(data11)){
-if(!pattern63.test(data11)){
-return refuse(validate54, instancePath+path280, 87);
+if(!pattern62.test(data11)){
+return refuse(validate54, instancePath+path287, 87);
 }
 }
 else {
-return refuse(validate54, instancePath+path280, 1);
-}
-}
-}
-else {
-}
-}
-}
+return refuse(validate54, instancePath+path287, 1);
 }
 }
 }
 else {
-return refuse(validate54, instancePath+path277, 18);
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate54, instancePath+path284, 18);
 }
 }
 }
@@ -14509,12 +14568,12 @@ if(true){
 if(isTable(data12)){
 let missing2;
 if(((data12.user === undefined) && (missing2 = "user")) || ((data12.group === undefined) && (missing2 = "group"))){
-return refuse(validate54, instancePath+path281, lacking(missing2));
+return refuse(validate54, instancePath+path288, lacking(missing2));
 }
 else {
 for(const key2 in data12){
 if(!((key2 === "user") || (key2 === "group"))){
-return refuse(validate54, instancePath+path281, 0);
+return refuse(validate54, instancePath+path288, 0);
 break;
 }
 }
@@ -14523,12 +14582,12 @@ if(data12.user !== undefined){
 let data13 = data12.user;
 if(true){
 if(isString(data13)){
-if(!pattern63.test(data13)){
-return refuse(validate54, instancePath+path282, 87);
+if(!pattern62.test(data13)){
+return refuse(validate54, instancePath+path289, 87);
 }
 }
 else {
-return refuse(validate54, instancePath+path282, 1);
+return refuse(validate54, instancePath+path289, 1);
 }
 }
 }
@@ -14539,23 +14598,23 @@ if(data12.group !== undefined){
 let data14 = data12.group;
 if(true){
 if(isString(data14)){
-if(!pattern63.test(data14)){
-return refuse(validate54, instancePath+path283, 87);
+if(!pattern62.test(data14)){
+return refuse(validate54, instancePath+path290, 87);
 }
 }
 else {
-return refuse(validate54, instancePath+path283, 1);
-}
-}
-}
-else {
-}
-}
+return refuse(validate54, instancePath+path290, 1);
 }
 }
 }
 else {
-return refuse(validate54, instancePath+path281, 18);
+}
+}
+}
+}
+}
+else {
+return refuse(validate54, instancePath+path288, 18);
 }
 }
 }
@@ -14567,7 +14626,7 @@ let data15 = data.afterwards;
 if(true){
 if(isArray(data15)){
 if(data15.length > 50){
-return refuse(validate54, instancePath+path284, 78);
+return refuse(validate54, instancePath+path291, 78);
 }
 else {
 const len1 = data15.length;
@@ -14575,17 +14634,17 @@ for(let i1=0; i1<len1; i1++){
 let data16 = data15[i1];
 if(true){
 if(isString(data16)){
-if(!pattern105.test(data16)){
-return refuse(validate54, instancePath+path285 + i1, 114);
+if(!pattern104.test(data16)){
+return refuse(validate54, instancePath+path292 + i1, 114);
 }
 else {
 if(isLonger(data16, 5000)){
-return refuse(validate54, instancePath+path285 + i1, 95);
+return refuse(validate54, instancePath+path292 + i1, 95);
 }
 }
 }
 else {
-return refuse(validate54, instancePath+path285 + i1, 1);
+return refuse(validate54, instancePath+path292 + i1, 1);
 }
 }
 if(!true){
@@ -14595,7 +14654,7 @@ break;
 }
 }
 else {
-return refuse(validate54, instancePath+path284, 14);
+return refuse(validate54, instancePath+path291, 14);
 }
 }
 }
@@ -14623,9 +14682,9 @@ return errors === 0;
 
 export const params_mount = validate55;
 const schema65 = {};
-const pattern177 = new RegExp("^[^\\s%]+$", "u");
-const pattern178 = new RegExp("^[a-z0-9._-]{1,32}$", "u");
-const pattern179 = new RegExp("^[^\\s,%]+$", "u");
+const pattern176 = new RegExp("^[^\\s%]+$", "u");
+const pattern177 = new RegExp("^[a-z0-9._-]{1,32}$", "u");
+const pattern178 = new RegExp("^[^\\s,%]+$", "u");
 
 function validate55(data, {instancePath=""}={}){
 let vErrors = null;
@@ -14654,17 +14713,17 @@ if(data.path !== undefined){
 let data0 = data.path;
 if(true){
 if(isString(data0)){
-if(!pattern46.test(data0)){
-return refuse(validate55, instancePath+path65, 71);
+if(!pattern45.test(data0)){
+return refuse(validate55, instancePath+path71, 71);
 }
 else {
 if(isLonger(data0, 4096)){
-return refuse(validate55, instancePath+path65, 34);
+return refuse(validate55, instancePath+path71, 34);
 }
 }
 }
 else {
-return refuse(validate55, instancePath+path65, 1);
+return refuse(validate55, instancePath+path71, 1);
 }
 }
 }
@@ -14675,17 +14734,17 @@ if(data.source !== undefined){
 let data1 = data.source;
 if(true){
 if(isString(data1)){
-if(!pattern177.test(data1)){
-return refuse(validate55, instancePath+path129, 160);
+if(!pattern176.test(data1)){
+return refuse(validate55, instancePath+path136, 160);
 }
 else {
 if(isLonger(data1, 4096)){
-return refuse(validate55, instancePath+path129, 34);
+return refuse(validate55, instancePath+path136, 34);
 }
 }
 }
 else {
-return refuse(validate55, instancePath+path129, 1);
+return refuse(validate55, instancePath+path136, 1);
 }
 }
 }
@@ -14696,7 +14755,7 @@ if(data.type !== undefined){
 let data2 = data.type;
 if(true){
 if(isString(data2)){
-if(!pattern178.test(data2)){
+if(!pattern177.test(data2)){
 return refuse(validate55, instancePath+path0, 161);
 }
 }
@@ -14712,7 +14771,7 @@ let data3 = data.options;
 if(true){
 if(isArray(data3)){
 if(data3.length > 64){
-return refuse(validate55, instancePath+path169, 40);
+return refuse(validate55, instancePath+path176, 41);
 }
 else {
 const len0 = data3.length;
@@ -14720,12 +14779,12 @@ for(let i0=0; i0<len0; i0++){
 let data4 = data3[i0];
 if(true){
 if(isString(data4)){
-if(!pattern179.test(data4)){
-return refuse(validate55, instancePath+path206 + i0, 162);
+if(!pattern178.test(data4)){
+return refuse(validate55, instancePath+path213 + i0, 162);
 }
 }
 else {
-return refuse(validate55, instancePath+path206 + i0, 1);
+return refuse(validate55, instancePath+path213 + i0, 1);
 }
 }
 if(!true){
@@ -14735,7 +14794,7 @@ break;
 }
 }
 else {
-return refuse(validate55, instancePath+path169, 14);
+return refuse(validate55, instancePath+path176, 14);
 }
 }
 if(true){
@@ -14759,8 +14818,8 @@ return errors === 0;
 
 export const params_mysqlDatabase = validate56;
 const schema66 = {};
-const pattern180 = new RegExp("^[^\\n\\r\\t\\0]*$", "u");
-const pattern181 = new RegExp("^[a-z0-9_]{1,64}$", "u");
+const pattern179 = new RegExp("^[^\\n\\r\\t\\0]*$", "u");
+const pattern180 = new RegExp("^[a-z0-9_]{1,64}$", "u");
 
 function validate56(data, {instancePath=""}={}){
 let vErrors = null;
@@ -14783,7 +14842,7 @@ if(data.name !== undefined){
 let data0 = data.name;
 if(true){
 if(isString(data0)){
-if(!pattern180.test(data0)){
+if(!pattern179.test(data0)){
 return refuse(validate56, instancePath+path22, 163);
 }
 else {
@@ -14809,12 +14868,12 @@ if(data.characterSet !== undefined){
 let data1 = data.characterSet;
 if(true){
 if(isString(data1)){
-if(!pattern181.test(data1)){
-return refuse(validate56, instancePath+path286, 164);
+if(!pattern180.test(data1)){
+return refuse(validate56, instancePath+path293, 164);
 }
 }
 else {
-return refuse(validate56, instancePath+path286, 1);
+return refuse(validate56, instancePath+path293, 1);
 }
 }
 }
@@ -14825,12 +14884,12 @@ if(data.collation !== undefined){
 let data2 = data.collation;
 if(true){
 if(isString(data2)){
-if(!pattern181.test(data2)){
-return refuse(validate56, instancePath+path287, 164);
+if(!pattern180.test(data2)){
+return refuse(validate56, instancePath+path294, 164);
 }
 }
 else {
-return refuse(validate56, instancePath+path287, 1);
+return refuse(validate56, instancePath+path294, 1);
 }
 }
 }
@@ -14843,7 +14902,7 @@ if(true){
 if(isTable(data3)){
 for(const key1 in data3){
 if(!(((key1 === "host") || (key1 === "port")) || (key1 === "optionFile"))){
-return refuse(validate56, instancePath+path219, 0);
+return refuse(validate56, instancePath+path226, 0);
 break;
 }
 }
@@ -14853,16 +14912,16 @@ let data4 = data3.host;
 if(true){
 if(isString(data4)){
 if(isLonger(data4, 255)){
-return refuse(validate56, instancePath+path288, 42);
+return refuse(validate56, instancePath+path295, 43);
 }
 else {
 if(data4.length < 1){
-return refuse(validate56, instancePath+path288, 21);
+return refuse(validate56, instancePath+path295, 21);
 }
 }
 }
 else {
-return refuse(validate56, instancePath+path288, 1);
+return refuse(validate56, instancePath+path295, 1);
 }
 }
 }
@@ -14872,16 +14931,16 @@ if(true){
 if(data3.port !== undefined){
 let data5 = data3.port;
 if(!(isInteger(data5))){
-return refuse(validate56, instancePath+path289, 3);
+return refuse(validate56, instancePath+path296, 3);
 }
 if(true){
 if(isNumber(data5)){
 if(data5 > 65535 || isNaN(data5)){
-return refuse(validate56, instancePath+path289, 43);
+return refuse(validate56, instancePath+path296, 44);
 }
 else {
 if(data5 < 1 || isNaN(data5)){
-return refuse(validate56, instancePath+path289, 5);
+return refuse(validate56, instancePath+path296, 5);
 }
 }
 }
@@ -14894,17 +14953,17 @@ if(data3.optionFile !== undefined){
 let data6 = data3.optionFile;
 if(true){
 if(isString(data6)){
-if(!pattern46.test(data6)){
-return refuse(validate56, instancePath+path290, 71);
+if(!pattern45.test(data6)){
+return refuse(validate56, instancePath+path297, 71);
 }
 else {
 if(isLonger(data6, 4096)){
-return refuse(validate56, instancePath+path290, 34);
+return refuse(validate56, instancePath+path297, 34);
 }
 }
 }
 else {
-return refuse(validate56, instancePath+path290, 1);
+return refuse(validate56, instancePath+path297, 1);
 }
 }
 }
@@ -14915,7 +14974,7 @@ else {
 }
 }
 else {
-return refuse(validate56, instancePath+path219, 18);
+return refuse(validate56, instancePath+path226, 18);
 }
 }
 }
@@ -14937,8 +14996,8 @@ return errors === 0;
 
 export const params_mysqlGrant = validate57;
 const schema67 = {};
-const pattern185 = new RegExp("^[a-z0-9%_.:/-]{1,255}$", "u");
-const pattern188 = new RegExp("^(?!USAGE$|GRANT OPTION$|ALL )[A-Z_]+( [A-Z]+){0,3}$", "u");
+const pattern184 = new RegExp("^[a-z0-9%_.:/-]{1,255}$", "u");
+const pattern187 = new RegExp("^(?!USAGE$|GRANT OPTION$|ALL )[A-Z_]+( [A-Z]+){0,3}$", "u");
 
 function validate57(data, {instancePath=""}={}){
 let vErrors = null;
@@ -14964,22 +15023,22 @@ if(data.user !== undefined){
 let data0 = data.user;
 if(true){
 if(isString(data0)){
-if(!pattern180.test(data0)){
-return refuse(validate57, instancePath+path168, 163);
+if(!pattern179.test(data0)){
+return refuse(validate57, instancePath+path175, 163);
 }
 else {
 if(isLonger(data0, 80)){
-return refuse(validate57, instancePath+path168, 165);
+return refuse(validate57, instancePath+path175, 165);
 }
 else {
 if(data0.length < 1){
-return refuse(validate57, instancePath+path168, 21);
+return refuse(validate57, instancePath+path175, 21);
 }
 }
 }
 }
 else {
-return refuse(validate57, instancePath+path168, 1);
+return refuse(validate57, instancePath+path175, 1);
 }
 }
 }
@@ -14989,12 +15048,12 @@ if(true){
 let data1 = data.from;
 if(true){
 if(isString(data1)){
-if(!pattern185.test(data1)){
-return refuse(validate57, instancePath+path179, 166);
+if(!pattern184.test(data1)){
+return refuse(validate57, instancePath+path186, 166);
 }
 }
 else {
-return refuse(validate57, instancePath+path179, 1);
+return refuse(validate57, instancePath+path186, 1);
 }
 }
 if(true){
@@ -15002,22 +15061,22 @@ if(data.database !== undefined){
 let data2 = data.database;
 if(true){
 if(isString(data2)){
-if(!pattern180.test(data2)){
-return refuse(validate57, instancePath+path291, 163);
+if(!pattern179.test(data2)){
+return refuse(validate57, instancePath+path298, 163);
 }
 else {
 if(isLonger(data2, 64)){
-return refuse(validate57, instancePath+path291, 20);
+return refuse(validate57, instancePath+path298, 20);
 }
 else {
 if(data2.length < 1){
-return refuse(validate57, instancePath+path291, 21);
+return refuse(validate57, instancePath+path298, 21);
 }
 }
 }
 }
 else {
-return refuse(validate57, instancePath+path291, 1);
+return refuse(validate57, instancePath+path298, 1);
 }
 }
 }
@@ -15028,22 +15087,22 @@ if(data.table !== undefined){
 let data3 = data.table;
 if(true){
 if(isString(data3)){
-if(!pattern180.test(data3)){
-return refuse(validate57, instancePath+path292, 163);
+if(!pattern179.test(data3)){
+return refuse(validate57, instancePath+path299, 163);
 }
 else {
 if(isLonger(data3, 64)){
-return refuse(validate57, instancePath+path292, 20);
+return refuse(validate57, instancePath+path299, 20);
 }
 else {
 if(data3.length < 1){
-return refuse(validate57, instancePath+path292, 21);
+return refuse(validate57, instancePath+path299, 21);
 }
 }
 }
 }
 else {
-return refuse(validate57, instancePath+path292, 1);
+return refuse(validate57, instancePath+path299, 1);
 }
 }
 }
@@ -15055,11 +15114,11 @@ let data4 = data.privileges;
 if(true){
 if(isArray(data4)){
 if(data4.length > 100){
-return refuse(validate57, instancePath+path293, 68);
+return refuse(validate57, instancePath+path300, 37);
 }
 else {
 if(data4.length < 1){
-return refuse(validate57, instancePath+path293, 41);
+return refuse(validate57, instancePath+path300, 42);
 }
 else {
 const len0 = data4.length;
@@ -15067,12 +15126,12 @@ for(let i0=0; i0<len0; i0++){
 let data5 = data4[i0];
 if(true){
 if(isString(data5)){
-if(!pattern188.test(data5)){
-return refuse(validate57, instancePath+path294 + i0, 167);
+if(!pattern187.test(data5)){
+return refuse(validate57, instancePath+path301 + i0, 167);
 }
 }
 else {
-return refuse(validate57, instancePath+path294 + i0, 1);
+return refuse(validate57, instancePath+path301 + i0, 1);
 }
 }
 if(!true){
@@ -15083,7 +15142,7 @@ break;
 }
 }
 else {
-return refuse(validate57, instancePath+path293, 14);
+return refuse(validate57, instancePath+path300, 14);
 }
 }
 }
@@ -15096,7 +15155,7 @@ if(true){
 if(isTable(data6)){
 for(const key1 in data6){
 if(!(((key1 === "host") || (key1 === "port")) || (key1 === "optionFile"))){
-return refuse(validate57, instancePath+path219, 0);
+return refuse(validate57, instancePath+path226, 0);
 break;
 }
 }
@@ -15106,16 +15165,16 @@ let data7 = data6.host;
 if(true){
 if(isString(data7)){
 if(isLonger(data7, 255)){
-return refuse(validate57, instancePath+path288, 42);
+return refuse(validate57, instancePath+path295, 43);
 }
 else {
 if(data7.length < 1){
-return refuse(validate57, instancePath+path288, 21);
+return refuse(validate57, instancePath+path295, 21);
 }
 }
 }
 else {
-return refuse(validate57, instancePath+path288, 1);
+return refuse(validate57, instancePath+path295, 1);
 }
 }
 }
@@ -15125,16 +15184,16 @@ if(true){
 if(data6.port !== undefined){
 let data8 = data6.port;
 if(!(isInteger(data8))){
-return refuse(validate57, instancePath+path289, 3);
+return refuse(validate57, instancePath+path296, 3);
 }
 if(true){
 if(isNumber(data8)){
 if(data8 > 65535 || isNaN(data8)){
-return refuse(validate57, instancePath+path289, 43);
+return refuse(validate57, instancePath+path296, 44);
 }
 else {
 if(data8 < 1 || isNaN(data8)){
-return refuse(validate57, instancePath+path289, 5);
+return refuse(validate57, instancePath+path296, 5);
 }
 }
 }
@@ -15147,17 +15206,17 @@ if(data6.optionFile !== undefined){
 let data9 = data6.optionFile;
 if(true){
 if(isString(data9)){
-if(!pattern46.test(data9)){
-return refuse(validate57, instancePath+path290, 71);
+if(!pattern45.test(data9)){
+return refuse(validate57, instancePath+path297, 71);
 }
 else {
 if(isLonger(data9, 4096)){
-return refuse(validate57, instancePath+path290, 34);
+return refuse(validate57, instancePath+path297, 34);
 }
 }
 }
 else {
-return refuse(validate57, instancePath+path290, 1);
+return refuse(validate57, instancePath+path297, 1);
 }
 }
 }
@@ -15168,7 +15227,7 @@ else {
 }
 }
 else {
-return refuse(validate57, instancePath+path219, 18);
+return refuse(validate57, instancePath+path226, 18);
 }
 }
 }
@@ -15217,7 +15276,7 @@ if(data.name !== undefined){
 let data0 = data.name;
 if(true){
 if(isString(data0)){
-if(!pattern180.test(data0)){
+if(!pattern179.test(data0)){
 return refuse(validate58, instancePath+path22, 163);
 }
 else {
@@ -15242,12 +15301,12 @@ if(true){
 let data1 = data.from;
 if(true){
 if(isString(data1)){
-if(!pattern185.test(data1)){
-return refuse(validate58, instancePath+path179, 166);
+if(!pattern184.test(data1)){
+return refuse(validate58, instancePath+path186, 166);
 }
 }
 else {
-return refuse(validate58, instancePath+path179, 1);
+return refuse(validate58, instancePath+path186, 1);
 }
 }
 if(true){
@@ -15256,16 +15315,16 @@ let data2 = data.password;
 if(true){
 if(isString(data2)){
 if(isLonger(data2, 256)){
-return refuse(validate58, instancePath+path69, 50);
+return refuse(validate58, instancePath+path75, 51);
 }
 else {
 if(data2.length < 1){
-return refuse(validate58, instancePath+path69, 21);
+return refuse(validate58, instancePath+path75, 21);
 }
 }
 }
 else {
-return refuse(validate58, instancePath+path69, 1);
+return refuse(validate58, instancePath+path75, 1);
 }
 }
 }
@@ -15275,10 +15334,10 @@ if(true){
 if(data.socket !== undefined){
 let data3 = data.socket;
 if(typeof data3 !== "boolean"){
-return refuse(validate58, instancePath+path295, 28);
+return refuse(validate58, instancePath+path302, 28);
 }
 if(true !== data3){
-return refuse(validate58, instancePath+path295, 2);
+return refuse(validate58, instancePath+path302, 2);
 }
 }
 else {
@@ -15290,7 +15349,7 @@ if(true){
 if(isTable(data4)){
 for(const key1 in data4){
 if(!(((key1 === "host") || (key1 === "port")) || (key1 === "optionFile"))){
-return refuse(validate58, instancePath+path219, 0);
+return refuse(validate58, instancePath+path226, 0);
 break;
 }
 }
@@ -15300,16 +15359,16 @@ let data5 = data4.host;
 if(true){
 if(isString(data5)){
 if(isLonger(data5, 255)){
-return refuse(validate58, instancePath+path288, 42);
+return refuse(validate58, instancePath+path295, 43);
 }
 else {
 if(data5.length < 1){
-return refuse(validate58, instancePath+path288, 21);
+return refuse(validate58, instancePath+path295, 21);
 }
 }
 }
 else {
-return refuse(validate58, instancePath+path288, 1);
+return refuse(validate58, instancePath+path295, 1);
 }
 }
 }
@@ -15319,16 +15378,16 @@ if(true){
 if(data4.port !== undefined){
 let data6 = data4.port;
 if(!(isInteger(data6))){
-return refuse(validate58, instancePath+path289, 3);
+return refuse(validate58, instancePath+path296, 3);
 }
 if(true){
 if(isNumber(data6)){
 if(data6 > 65535 || isNaN(data6)){
-return refuse(validate58, instancePath+path289, 43);
+return refuse(validate58, instancePath+path296, 44);
 }
 else {
 if(data6 < 1 || isNaN(data6)){
-return refuse(validate58, instancePath+path289, 5);
+return refuse(validate58, instancePath+path296, 5);
 }
 }
 }
@@ -15341,17 +15400,17 @@ if(data4.optionFile !== undefined){
 let data7 = data4.optionFile;
 if(true){
 if(isString(data7)){
-if(!pattern46.test(data7)){
-return refuse(validate58, instancePath+path290, 71);
+if(!pattern45.test(data7)){
+return refuse(validate58, instancePath+path297, 71);
 }
 else {
 if(isLonger(data7, 4096)){
-return refuse(validate58, instancePath+path290, 34);
+return refuse(validate58, instancePath+path297, 34);
 }
 }
 }
 else {
-return refuse(validate58, instancePath+path290, 1);
+return refuse(validate58, instancePath+path297, 1);
 }
 }
 }
@@ -15362,7 +15421,7 @@ else {
 }
 }
 else {
-return refuse(validate58, instancePath+path219, 18);
+return refuse(validate58, instancePath+path226, 18);
 }
 }
 }
@@ -15385,8 +15444,8 @@ return errors === 0;
 
 export const params_package = validate59;
 const schema69 = {"properties":{"name":0,"version":0,"atLeast":0,"newest":0,"absent":0,"replaces":0,"recommends":0,"hold":0,"start":0}};
-const pattern193 = new RegExp("^([A-Za-z0-9][\\w+.-]*[\\w+.]|[A-Z])(:[a-z0-9_]+)?$", "u");
-const pattern194 = new RegExp("^[A-Za-z0-9._+~^:-]+$", "u");
+const pattern192 = new RegExp("^([A-Za-z0-9][\\w+.-]*[\\w+.]|[A-Z])(:[a-z0-9_]+)?$", "u");
+const pattern193 = new RegExp("^[A-Za-z0-9._+~^:-]+$", "u");
 
 function validate59(data, {instancePath=""}={}){
 let vErrors = null;
@@ -15412,7 +15471,7 @@ if(data.name !== undefined){
 let data0 = data.name;
 if(true){
 if(isString(data0)){
-if(!pattern193.test(data0)){
+if(!pattern192.test(data0)){
 return refuse(validate59, instancePath+path22, 168);
 }
 else {
@@ -15433,7 +15492,7 @@ if(data.version !== undefined){
 let data1 = data.version;
 if(true){
 if(isString(data1)){
-if(!pattern194.test(data1)){
+if(!pattern193.test(data1)){
 return refuse(validate59, instancePath+path23, 169);
 }
 else {
@@ -15454,17 +15513,17 @@ if(data.atLeast !== undefined){
 let data2 = data.atLeast;
 if(true){
 if(isString(data2)){
-if(!pattern194.test(data2)){
-return refuse(validate59, instancePath+path164, 169);
+if(!pattern193.test(data2)){
+return refuse(validate59, instancePath+path171, 169);
 }
 else {
 if(isLonger(data2, 200)){
-return refuse(validate59, instancePath+path164, 25);
+return refuse(validate59, instancePath+path171, 25);
 }
 }
 }
 else {
-return refuse(validate59, instancePath+path164, 1);
+return refuse(validate59, instancePath+path171, 1);
 }
 }
 }
@@ -15492,7 +15551,7 @@ let data5 = data.replaces;
 if(true){
 if(isArray(data5)){
 if(data5.length > 100){
-return refuse(validate59, instancePath+path296, 68);
+return refuse(validate59, instancePath+path303, 37);
 }
 else {
 const len0 = data5.length;
@@ -15500,17 +15559,17 @@ for(let i0=0; i0<len0; i0++){
 let data6 = data5[i0];
 if(true){
 if(isString(data6)){
-if(!pattern193.test(data6)){
-return refuse(validate59, instancePath+path297 + i0, 168);
+if(!pattern192.test(data6)){
+return refuse(validate59, instancePath+path304 + i0, 168);
 }
 else {
 if(isLonger(data6, 200)){
-return refuse(validate59, instancePath+path297 + i0, 25);
+return refuse(validate59, instancePath+path304 + i0, 25);
 }
 }
 }
 else {
-return refuse(validate59, instancePath+path297 + i0, 1);
+return refuse(validate59, instancePath+path304 + i0, 1);
 }
 }
 if(!true){
@@ -15520,7 +15579,7 @@ break;
 }
 }
 else {
-return refuse(validate59, instancePath+path296, 14);
+return refuse(validate59, instancePath+path303, 14);
 }
 }
 }
@@ -15544,7 +15603,7 @@ else {
 }
 if(true){
 if(typeof data.start !== "boolean"){
-return refuse(validate59, instancePath+path51, 28);
+return refuse(validate59, instancePath+path103, 28);
 }
 }
 }
@@ -15567,8 +15626,8 @@ return errors === 0;
 
 export const params_packageUpdates = validate60;
 const schema70 = {};
-const pattern197 = new RegExp("^[A-Za-z0-9][\\w+.-]{0,199}$", "u");
-const pattern198 = new RegExp("^[A-Za-z0-9][\\w+.-]*$", "u");
+const pattern196 = new RegExp("^[A-Za-z0-9][\\w+.-]{0,199}$", "u");
+const pattern197 = new RegExp("^[A-Za-z0-9][\\w+.-]*$", "u");
 
 function validate60(data, {instancePath=""}={}){
 let vErrors = null;
@@ -15590,10 +15649,10 @@ break;
 if(true){
 let data0 = data.only;
 if(!isString(data0)){
-return refuse(validate60, instancePath+path298, 1);
+return refuse(validate60, instancePath+path305, 1);
 }
 if(!((data0 === "all") || (data0 === "security"))){
-return refuse(validate60, instancePath+path298, 49);
+return refuse(validate60, instancePath+path305, 50);
 }
 if(true){
 if(data.packages !== undefined){
@@ -15609,12 +15668,12 @@ for(let i0=0; i0<len0; i0++){
 let data2 = data1[i0];
 if(true){
 if(isString(data2)){
-if(!pattern197.test(data2)){
-return refuse(validate60, instancePath+path50 + i0, 170);
+if(!pattern196.test(data2)){
+return refuse(validate60, instancePath+path306 + i0, 170);
 }
 }
 else {
-return refuse(validate60, instancePath+path50 + i0, 1);
+return refuse(validate60, instancePath+path306 + i0, 1);
 }
 }
 if(!true){
@@ -15635,7 +15694,7 @@ let data3 = data.except;
 if(true){
 if(isArray(data3)){
 if(data3.length > 1000){
-return refuse(validate60, instancePath+path220, 30);
+return refuse(validate60, instancePath+path227, 30);
 }
 else {
 const len1 = data3.length;
@@ -15643,17 +15702,17 @@ for(let i1=0; i1<len1; i1++){
 let data4 = data3[i1];
 if(true){
 if(isString(data4)){
-if(!pattern198.test(data4)){
-return refuse(validate60, instancePath+path221 + i1, 171);
+if(!pattern197.test(data4)){
+return refuse(validate60, instancePath+path228 + i1, 171);
 }
 else {
 if(isLonger(data4, 200)){
-return refuse(validate60, instancePath+path221 + i1, 25);
+return refuse(validate60, instancePath+path228 + i1, 25);
 }
 }
 }
 else {
-return refuse(validate60, instancePath+path221 + i1, 1);
+return refuse(validate60, instancePath+path228 + i1, 1);
 }
 }
 if(!true){
@@ -15663,7 +15722,7 @@ break;
 }
 }
 else {
-return refuse(validate60, instancePath+path220, 14);
+return refuse(validate60, instancePath+path227, 14);
 }
 }
 }
@@ -15680,7 +15739,7 @@ return errors === 0;
 
 export const params_postgresDatabase = validate61;
 const schema71 = {};
-const pattern201 = new RegExp("^[A-Z][A-Z0-9_]{1,20}$", "u");
+const pattern200 = new RegExp("^[A-Z][A-Z0-9_]{1,20}$", "u");
 
 function validate61(data, {instancePath=""}={}){
 let vErrors = null;
@@ -15703,7 +15762,7 @@ if(data.name !== undefined){
 let data0 = data.name;
 if(true){
 if(isString(data0)){
-if(!pattern89.test(data0)){
+if(!pattern88.test(data0)){
 return refuse(validate61, instancePath+path22, 106);
 }
 else {
@@ -15729,22 +15788,22 @@ if(data.owner !== undefined){
 let data1 = data.owner;
 if(true){
 if(isString(data1)){
-if(!pattern89.test(data1)){
-return refuse(validate61, instancePath+path158, 106);
+if(!pattern88.test(data1)){
+return refuse(validate61, instancePath+path165, 106);
 }
 else {
 if(isLonger(data1, 63)){
-return refuse(validate61, instancePath+path158, 172);
+return refuse(validate61, instancePath+path165, 172);
 }
 else {
 if(data1.length < 1){
-return refuse(validate61, instancePath+path158, 21);
+return refuse(validate61, instancePath+path165, 21);
 }
 }
 }
 }
 else {
-return refuse(validate61, instancePath+path158, 1);
+return refuse(validate61, instancePath+path165, 1);
 }
 }
 }
@@ -15763,12 +15822,12 @@ if(data.encoding !== undefined){
 let data3 = data.encoding;
 if(true){
 if(isString(data3)){
-if(!pattern201.test(data3)){
-return refuse(validate61, instancePath+path222, 173);
+if(!pattern200.test(data3)){
+return refuse(validate61, instancePath+path229, 173);
 }
 }
 else {
-return refuse(validate61, instancePath+path222, 1);
+return refuse(validate61, instancePath+path229, 1);
 }
 }
 }
@@ -15779,22 +15838,22 @@ if(data.locale !== undefined){
 let data4 = data.locale;
 if(true){
 if(isString(data4)){
-if(!pattern89.test(data4)){
-return refuse(validate61, instancePath+path299, 106);
+if(!pattern88.test(data4)){
+return refuse(validate61, instancePath+path307, 106);
 }
 else {
 if(isLonger(data4, 63)){
-return refuse(validate61, instancePath+path299, 172);
+return refuse(validate61, instancePath+path307, 172);
 }
 else {
 if(data4.length < 1){
-return refuse(validate61, instancePath+path299, 21);
+return refuse(validate61, instancePath+path307, 21);
 }
 }
 }
 }
 else {
-return refuse(validate61, instancePath+path299, 1);
+return refuse(validate61, instancePath+path307, 1);
 }
 }
 }
@@ -15807,7 +15866,7 @@ if(true){
 if(isTable(data5)){
 for(const key1 in data5){
 if(!(((((((key1 === "host") || (key1 === "port")) || (key1 === "user")) || (key1 === "passwordFile")) || (key1 === "sslMode")) || (key1 === "authority")) || (key1 === "service"))){
-return refuse(validate61, instancePath+path219, 0);
+return refuse(validate61, instancePath+path226, 0);
 break;
 }
 }
@@ -15817,16 +15876,16 @@ let data6 = data5.host;
 if(true){
 if(isString(data6)){
 if(isLonger(data6, 255)){
-return refuse(validate61, instancePath+path288, 42);
+return refuse(validate61, instancePath+path295, 43);
 }
 else {
 if(data6.length < 1){
-return refuse(validate61, instancePath+path288, 21);
+return refuse(validate61, instancePath+path295, 21);
 }
 }
 }
 else {
-return refuse(validate61, instancePath+path288, 1);
+return refuse(validate61, instancePath+path295, 1);
 }
 }
 }
@@ -15836,16 +15895,16 @@ if(true){
 if(data5.port !== undefined){
 let data7 = data5.port;
 if(!(isInteger(data7))){
-return refuse(validate61, instancePath+path289, 3);
+return refuse(validate61, instancePath+path296, 3);
 }
 if(true){
 if(isNumber(data7)){
 if(data7 > 65535 || isNaN(data7)){
-return refuse(validate61, instancePath+path289, 43);
+return refuse(validate61, instancePath+path296, 44);
 }
 else {
 if(data7 < 1 || isNaN(data7)){
-return refuse(validate61, instancePath+path289, 5);
+return refuse(validate61, instancePath+path296, 5);
 }
 }
 }
@@ -15858,22 +15917,22 @@ if(data5.user !== undefined){
 let data8 = data5.user;
 if(true){
 if(isString(data8)){
-if(!pattern89.test(data8)){
-return refuse(validate61, instancePath+path300, 106);
+if(!pattern88.test(data8)){
+return refuse(validate61, instancePath+path308, 106);
 }
 else {
 if(isLonger(data8, 63)){
-return refuse(validate61, instancePath+path300, 172);
+return refuse(validate61, instancePath+path308, 172);
 }
 else {
 if(data8.length < 1){
-return refuse(validate61, instancePath+path300, 21);
+return refuse(validate61, instancePath+path308, 21);
 }
 }
 }
 }
 else {
-return refuse(validate61, instancePath+path300, 1);
+return refuse(validate61, instancePath+path308, 1);
 }
 }
 }
@@ -15884,17 +15943,17 @@ if(data5.passwordFile !== undefined){
 let data9 = data5.passwordFile;
 if(true){
 if(isString(data9)){
-if(!pattern46.test(data9)){
-return refuse(validate61, instancePath+path301, 71);
+if(!pattern45.test(data9)){
+return refuse(validate61, instancePath+path309, 71);
 }
 else {
 if(isLonger(data9, 4096)){
-return refuse(validate61, instancePath+path301, 34);
+return refuse(validate61, instancePath+path309, 34);
 }
 }
 }
 else {
-return refuse(validate61, instancePath+path301, 1);
+return refuse(validate61, instancePath+path309, 1);
 }
 }
 }
@@ -15904,10 +15963,10 @@ if(true){
 if(data5.sslMode !== undefined){
 let data10 = data5.sslMode;
 if(!isString(data10)){
-return refuse(validate61, instancePath+path302, 1);
+return refuse(validate61, instancePath+path310, 1);
 }
 if(!(((((data10 === "disable") || (data10 === "prefer")) || (data10 === "require")) || (data10 === "verify-ca")) || (data10 === "verify-full"))){
-return refuse(validate61, instancePath+path302, 49);
+return refuse(validate61, instancePath+path310, 50);
 }
 }
 else {
@@ -15917,17 +15976,17 @@ if(data5.authority !== undefined){
 let data11 = data5.authority;
 if(true){
 if(isString(data11)){
-if(!pattern46.test(data11)){
-return refuse(validate61, instancePath+path303, 71);
+if(!pattern45.test(data11)){
+return refuse(validate61, instancePath+path311, 71);
 }
 else {
 if(isLonger(data11, 4096)){
-return refuse(validate61, instancePath+path303, 34);
+return refuse(validate61, instancePath+path311, 34);
 }
 }
 }
 else {
-return refuse(validate61, instancePath+path303, 1);
+return refuse(validate61, instancePath+path311, 1);
 }
 }
 }
@@ -15938,22 +15997,22 @@ if(data5.service !== undefined){
 let data12 = data5.service;
 if(true){
 if(isString(data12)){
-if(!pattern89.test(data12)){
-return refuse(validate61, instancePath+path304, 106);
+if(!pattern88.test(data12)){
+return refuse(validate61, instancePath+path312, 106);
 }
 else {
 if(isLonger(data12, 63)){
-return refuse(validate61, instancePath+path304, 172);
+return refuse(validate61, instancePath+path312, 172);
 }
 else {
 if(data12.length < 1){
-return refuse(validate61, instancePath+path304, 21);
+return refuse(validate61, instancePath+path312, 21);
 }
 }
 }
 }
 else {
-return refuse(validate61, instancePath+path304, 1);
+return refuse(validate61, instancePath+path312, 1);
 }
 }
 }
@@ -15968,7 +16027,7 @@ else {
 }
 }
 else {
-return refuse(validate61, instancePath+path219, 18);
+return refuse(validate61, instancePath+path226, 18);
 }
 }
 }
@@ -16014,7 +16073,7 @@ if(data.name !== undefined){
 let data0 = data.name;
 if(true){
 if(isString(data0)){
-if(!pattern89.test(data0)){
+if(!pattern88.test(data0)){
 return refuse(validate62, instancePath+path22, 106);
 }
 else {
@@ -16040,22 +16099,22 @@ if(data.database !== undefined){
 let data1 = data.database;
 if(true){
 if(isString(data1)){
-if(!pattern89.test(data1)){
-return refuse(validate62, instancePath+path291, 106);
+if(!pattern88.test(data1)){
+return refuse(validate62, instancePath+path298, 106);
 }
 else {
 if(isLonger(data1, 63)){
-return refuse(validate62, instancePath+path291, 172);
+return refuse(validate62, instancePath+path298, 172);
 }
 else {
 if(data1.length < 1){
-return refuse(validate62, instancePath+path291, 21);
+return refuse(validate62, instancePath+path298, 21);
 }
 }
 }
 }
 else {
-return refuse(validate62, instancePath+path291, 1);
+return refuse(validate62, instancePath+path298, 1);
 }
 }
 }
@@ -16066,7 +16125,7 @@ if(data.version !== undefined){
 let data2 = data.version;
 if(true){
 if(isString(data2)){
-if(!pattern89.test(data2)){
+if(!pattern88.test(data2)){
 return refuse(validate62, instancePath+path23, 106);
 }
 else {
@@ -16094,7 +16153,7 @@ if(true){
 if(isTable(data3)){
 for(const key1 in data3){
 if(!(((((((key1 === "host") || (key1 === "port")) || (key1 === "user")) || (key1 === "passwordFile")) || (key1 === "sslMode")) || (key1 === "authority")) || (key1 === "service"))){
-return refuse(validate62, instancePath+path219, 0);
+return refuse(validate62, instancePath+path226, 0);
 break;
 }
 }
@@ -16104,16 +16163,16 @@ let data4 = data3.host;
 if(true){
 if(isString(data4)){
 if(isLonger(data4, 255)){
-return refuse(validate62, instancePath+path288, 42);
+return refuse(validate62, instancePath+path295, 43);
 }
 else {
 if(data4.length < 1){
-return refuse(validate62, instancePath+path288, 21);
+return refuse(validate62, instancePath+path295, 21);
 }
 }
 }
 else {
-return refuse(validate62, instancePath+path288, 1);
+return refuse(validate62, instancePath+path295, 1);
 }
 }
 }
@@ -16123,16 +16182,16 @@ if(true){
 if(data3.port !== undefined){
 let data5 = data3.port;
 if(!(isInteger(data5))){
-return refuse(validate62, instancePath+path289, 3);
+return refuse(validate62, instancePath+path296, 3);
 }
 if(true){
 if(isNumber(data5)){
 if(data5 > 65535 || isNaN(data5)){
-return refuse(validate62, instancePath+path289, 43);
+return refuse(validate62, instancePath+path296, 44);
 }
 else {
 if(data5 < 1 || isNaN(data5)){
-return refuse(validate62, instancePath+path289, 5);
+return refuse(validate62, instancePath+path296, 5);
 }
 }
 }
@@ -16145,22 +16204,22 @@ if(data3.user !== undefined){
 let data6 = data3.user;
 if(true){
 if(isString(data6)){
-if(!pattern89.test(data6)){
-return refuse(validate62, instancePath+path300, 106);
+if(!pattern88.test(data6)){
+return refuse(validate62, instancePath+path308, 106);
 }
 else {
 if(isLonger(data6, 63)){
-return refuse(validate62, instancePath+path300, 172);
+return refuse(validate62, instancePath+path308, 172);
 }
 else {
 if(data6.length < 1){
-return refuse(validate62, instancePath+path300, 21);
+return refuse(validate62, instancePath+path308, 21);
 }
 }
 }
 }
 else {
-return refuse(validate62, instancePath+path300, 1);
+return refuse(validate62, instancePath+path308, 1);
 }
 }
 }
@@ -16171,17 +16230,17 @@ if(data3.passwordFile !== undefined){
 let data7 = data3.passwordFile;
 if(true){
 if(isString(data7)){
-if(!pattern46.test(data7)){
-return refuse(validate62, instancePath+path301, 71);
+if(!pattern45.test(data7)){
+return refuse(validate62, instancePath+path309, 71);
 }
 else {
 if(isLonger(data7, 4096)){
-return refuse(validate62, instancePath+path301, 34);
+return refuse(validate62, instancePath+path309, 34);
 }
 }
 }
 else {
-return refuse(validate62, instancePath+path301, 1);
+return refuse(validate62, instancePath+path309, 1);
 }
 }
 }
@@ -16191,10 +16250,10 @@ if(true){
 if(data3.sslMode !== undefined){
 let data8 = data3.sslMode;
 if(!isString(data8)){
-return refuse(validate62, instancePath+path302, 1);
+return refuse(validate62, instancePath+path310, 1);
 }
 if(!(((((data8 === "disable") || (data8 === "prefer")) || (data8 === "require")) || (data8 === "verify-ca")) || (data8 === "verify-full"))){
-return refuse(validate62, instancePath+path302, 49);
+return refuse(validate62, instancePath+path310, 50);
 }
 }
 else {
@@ -16204,17 +16263,17 @@ if(data3.authority !== undefined){
 let data9 = data3.authority;
 if(true){
 if(isString(data9)){
-if(!pattern46.test(data9)){
-return refuse(validate62, instancePath+path303, 71);
+if(!pattern45.test(data9)){
+return refuse(validate62, instancePath+path311, 71);
 }
 else {
 if(isLonger(data9, 4096)){
-return refuse(validate62, instancePath+path303, 34);
+return refuse(validate62, instancePath+path311, 34);
 }
 }
 }
 else {
-return refuse(validate62, instancePath+path303, 1);
+return refuse(validate62, instancePath+path311, 1);
 }
 }
 }
@@ -16225,22 +16284,22 @@ if(data3.service !== undefined){
 let data10 = data3.service;
 if(true){
 if(isString(data10)){
-if(!pattern89.test(data10)){
-return refuse(validate62, instancePath+path304, 106);
+if(!pattern88.test(data10)){
+return refuse(validate62, instancePath+path312, 106);
 }
 else {
 if(isLonger(data10, 63)){
-return refuse(validate62, instancePath+path304, 172);
+return refuse(validate62, instancePath+path312, 172);
 }
 else {
 if(data10.length < 1){
-return refuse(validate62, instancePath+path304, 21);
+return refuse(validate62, instancePath+path312, 21);
 }
 }
 }
 }
 else {
-return refuse(validate62, instancePath+path304, 1);
+return refuse(validate62, instancePath+path312, 1);
 }
 }
 }
@@ -16255,7 +16314,7 @@ else {
 }
 }
 else {
-return refuse(validate62, instancePath+path219, 18);
+return refuse(validate62, instancePath+path226, 18);
 }
 }
 }
@@ -16302,22 +16361,22 @@ if(data.user !== undefined){
 let data0 = data.user;
 if(true){
 if(isString(data0)){
-if(!pattern89.test(data0)){
-return refuse(validate63, instancePath+path168, 106);
+if(!pattern88.test(data0)){
+return refuse(validate63, instancePath+path175, 106);
 }
 else {
 if(isLonger(data0, 63)){
-return refuse(validate63, instancePath+path168, 172);
+return refuse(validate63, instancePath+path175, 172);
 }
 else {
 if(data0.length < 1){
-return refuse(validate63, instancePath+path168, 21);
+return refuse(validate63, instancePath+path175, 21);
 }
 }
 }
 }
 else {
-return refuse(validate63, instancePath+path168, 1);
+return refuse(validate63, instancePath+path175, 1);
 }
 }
 }
@@ -16327,10 +16386,10 @@ if(true){
 if(data.privilege !== undefined){
 let data1 = data.privilege;
 if(!isString(data1)){
-return refuse(validate63, instancePath+path305, 1);
+return refuse(validate63, instancePath+path313, 1);
 }
 if(!(((((((((((data1 === "CONNECT") || (data1 === "CREATE")) || (data1 === "TEMPORARY")) || (data1 === "USAGE")) || (data1 === "SELECT")) || (data1 === "INSERT")) || (data1 === "UPDATE")) || (data1 === "DELETE")) || (data1 === "TRUNCATE")) || (data1 === "REFERENCES")) || (data1 === "TRIGGER"))){
-return refuse(validate63, instancePath+path305, 49);
+return refuse(validate63, instancePath+path313, 50);
 }
 }
 else {
@@ -16339,10 +16398,10 @@ if(true){
 if(data.on !== undefined){
 let data2 = data.on;
 if(!isString(data2)){
-return refuse(validate63, instancePath+path306, 1);
+return refuse(validate63, instancePath+path314, 1);
 }
 if(!((((data2 === "database") || (data2 === "schema")) || (data2 === "tables")) || (data2 === "sequences"))){
-return refuse(validate63, instancePath+path306, 49);
+return refuse(validate63, instancePath+path314, 50);
 }
 }
 else {
@@ -16352,22 +16411,22 @@ if(data.database !== undefined){
 let data3 = data.database;
 if(true){
 if(isString(data3)){
-if(!pattern89.test(data3)){
-return refuse(validate63, instancePath+path291, 106);
+if(!pattern88.test(data3)){
+return refuse(validate63, instancePath+path298, 106);
 }
 else {
 if(isLonger(data3, 63)){
-return refuse(validate63, instancePath+path291, 172);
+return refuse(validate63, instancePath+path298, 172);
 }
 else {
 if(data3.length < 1){
-return refuse(validate63, instancePath+path291, 21);
+return refuse(validate63, instancePath+path298, 21);
 }
 }
 }
 }
 else {
-return refuse(validate63, instancePath+path291, 1);
+return refuse(validate63, instancePath+path298, 1);
 }
 }
 }
@@ -16377,22 +16436,22 @@ if(true){
 let data4 = data.schema;
 if(true){
 if(isString(data4)){
-if(!pattern89.test(data4)){
-return refuse(validate63, instancePath+path101, 106);
+if(!pattern88.test(data4)){
+return refuse(validate63, instancePath+path108, 106);
 }
 else {
 if(isLonger(data4, 63)){
-return refuse(validate63, instancePath+path101, 172);
+return refuse(validate63, instancePath+path108, 172);
 }
 else {
 if(data4.length < 1){
-return refuse(validate63, instancePath+path101, 21);
+return refuse(validate63, instancePath+path108, 21);
 }
 }
 }
 }
 else {
-return refuse(validate63, instancePath+path101, 1);
+return refuse(validate63, instancePath+path108, 1);
 }
 }
 if(true){
@@ -16400,22 +16459,22 @@ if(data.role !== undefined){
 let data5 = data.role;
 if(true){
 if(isString(data5)){
-if(!pattern89.test(data5)){
-return refuse(validate63, instancePath+path307, 106);
+if(!pattern88.test(data5)){
+return refuse(validate63, instancePath+path315, 106);
 }
 else {
 if(isLonger(data5, 63)){
-return refuse(validate63, instancePath+path307, 172);
+return refuse(validate63, instancePath+path315, 172);
 }
 else {
 if(data5.length < 1){
-return refuse(validate63, instancePath+path307, 21);
+return refuse(validate63, instancePath+path315, 21);
 }
 }
 }
 }
 else {
-return refuse(validate63, instancePath+path307, 1);
+return refuse(validate63, instancePath+path315, 1);
 }
 }
 }
@@ -16428,7 +16487,7 @@ if(true){
 if(isTable(data6)){
 for(const key1 in data6){
 if(!(((((((key1 === "host") || (key1 === "port")) || (key1 === "user")) || (key1 === "passwordFile")) || (key1 === "sslMode")) || (key1 === "authority")) || (key1 === "service"))){
-return refuse(validate63, instancePath+path219, 0);
+return refuse(validate63, instancePath+path226, 0);
 break;
 }
 }
@@ -16438,16 +16497,16 @@ let data7 = data6.host;
 if(true){
 if(isString(data7)){
 if(isLonger(data7, 255)){
-return refuse(validate63, instancePath+path288, 42);
+return refuse(validate63, instancePath+path295, 43);
 }
 else {
 if(data7.length < 1){
-return refuse(validate63, instancePath+path288, 21);
+return refuse(validate63, instancePath+path295, 21);
 }
 }
 }
 else {
-return refuse(validate63, instancePath+path288, 1);
+return refuse(validate63, instancePath+path295, 1);
 }
 }
 }
@@ -16457,16 +16516,16 @@ if(true){
 if(data6.port !== undefined){
 let data8 = data6.port;
 if(!(isInteger(data8))){
-return refuse(validate63, instancePath+path289, 3);
+return refuse(validate63, instancePath+path296, 3);
 }
 if(true){
 if(isNumber(data8)){
 if(data8 > 65535 || isNaN(data8)){
-return refuse(validate63, instancePath+path289, 43);
+return refuse(validate63, instancePath+path296, 44);
 }
 else {
 if(data8 < 1 || isNaN(data8)){
-return refuse(validate63, instancePath+path289, 5);
+return refuse(validate63, instancePath+path296, 5);
 }
 }
 }
@@ -16479,22 +16538,22 @@ if(data6.user !== undefined){
 let data9 = data6.user;
 if(true){
 if(isString(data9)){
-if(!pattern89.test(data9)){
-return refuse(validate63, instancePath+path300, 106);
+if(!pattern88.test(data9)){
+return refuse(validate63, instancePath+path308, 106);
 }
 else {
 if(isLonger(data9, 63)){
-return refuse(validate63, instancePath+path300, 172);
+return refuse(validate63, instancePath+path308, 172);
 }
 else {
 if(data9.length < 1){
-return refuse(validate63, instancePath+path300, 21);
+return refuse(validate63, instancePath+path308, 21);
 }
 }
 }
 }
 else {
-return refuse(validate63, instancePath+path300, 1);
+return refuse(validate63, instancePath+path308, 1);
 }
 }
 }
@@ -16505,17 +16564,17 @@ if(data6.passwordFile !== undefined){
 let data10 = data6.passwordFile;
 if(true){
 if(isString(data10)){
-if(!pattern46.test(data10)){
-return refuse(validate63, instancePath+path301, 71);
+if(!pattern45.test(data10)){
+return refuse(validate63, instancePath+path309, 71);
 }
 else {
 if(isLonger(data10, 4096)){
-return refuse(validate63, instancePath+path301, 34);
+return refuse(validate63, instancePath+path309, 34);
 }
 }
 }
 else {
-return refuse(validate63, instancePath+path301, 1);
+return refuse(validate63, instancePath+path309, 1);
 }
 }
 }
@@ -16525,10 +16584,10 @@ if(true){
 if(data6.sslMode !== undefined){
 let data11 = data6.sslMode;
 if(!isString(data11)){
-return refuse(validate63, instancePath+path302, 1);
+return refuse(validate63, instancePath+path310, 1);
 }
 if(!(((((data11 === "disable") || (data11 === "prefer")) || (data11 === "require")) || (data11 === "verify-ca")) || (data11 === "verify-full"))){
-return refuse(validate63, instancePath+path302, 49);
+return refuse(validate63, instancePath+path310, 50);
 }
 }
 else {
@@ -16538,17 +16597,17 @@ if(data6.authority !== undefined){
 let data12 = data6.authority;
 if(true){
 if(isString(data12)){
-if(!pattern46.test(data12)){
-return refuse(validate63, instancePath+path303, 71);
+if(!pattern45.test(data12)){
+return refuse(validate63, instancePath+path311, 71);
 }
 else {
 if(isLonger(data12, 4096)){
-return refuse(validate63, instancePath+path303, 34);
+return refuse(validate63, instancePath+path311, 34);
 }
 }
 }
 else {
-return refuse(validate63, instancePath+path303, 1);
+return refuse(validate63, instancePath+path311, 1);
 }
 }
 }
@@ -16559,22 +16618,22 @@ if(data6.service !== undefined){
 let data13 = data6.service;
 if(true){
 if(isString(data13)){
-if(!pattern89.test(data13)){
-return refuse(validate63, instancePath+path304, 106);
+if(!pattern88.test(data13)){
+return refuse(validate63, instancePath+path312, 106);
 }
 else {
 if(isLonger(data13, 63)){
-return refuse(validate63, instancePath+path304, 172);
+return refuse(validate63, instancePath+path312, 172);
 }
 else {
 if(data13.length < 1){
-return refuse(validate63, instancePath+path304, 21);
+return refuse(validate63, instancePath+path312, 21);
 }
 }
 }
 }
 else {
-return refuse(validate63, instancePath+path304, 1);
+return refuse(validate63, instancePath+path312, 1);
 }
 }
 }
@@ -16589,7 +16648,7 @@ else {
 }
 }
 else {
-return refuse(validate63, instancePath+path219, 18);
+return refuse(validate63, instancePath+path226, 18);
 }
 }
 }
@@ -16639,7 +16698,7 @@ if(data.name !== undefined){
 let data0 = data.name;
 if(true){
 if(isString(data0)){
-if(!pattern89.test(data0)){
+if(!pattern88.test(data0)){
 return refuse(validate64, instancePath+path22, 106);
 }
 else {
@@ -16666,16 +16725,16 @@ let data1 = data.password;
 if(true){
 if(isString(data1)){
 if(isLonger(data1, 1024)){
-return refuse(validate64, instancePath+path69, 39);
+return refuse(validate64, instancePath+path75, 40);
 }
 else {
 if(data1.length < 1){
-return refuse(validate64, instancePath+path69, 21);
+return refuse(validate64, instancePath+path75, 21);
 }
 }
 }
 else {
-return refuse(validate64, instancePath+path69, 1);
+return refuse(validate64, instancePath+path75, 1);
 }
 }
 }
@@ -16716,7 +16775,7 @@ if(true){
 if(isTable(data6)){
 for(const key1 in data6){
 if(!(((((((key1 === "host") || (key1 === "port")) || (key1 === "user")) || (key1 === "passwordFile")) || (key1 === "sslMode")) || (key1 === "authority")) || (key1 === "service"))){
-return refuse(validate64, instancePath+path219, 0);
+return refuse(validate64, instancePath+path226, 0);
 break;
 }
 }
@@ -16726,16 +16785,16 @@ let data7 = data6.host;
 if(true){
 if(isString(data7)){
 if(isLonger(data7, 255)){
-return refuse(validate64, instancePath+path288, 42);
+return refuse(validate64, instancePath+path295, 43);
 }
 else {
 if(data7.length < 1){
-return refuse(validate64, instancePath+path288, 21);
+return refuse(validate64, instancePath+path295, 21);
 }
 }
 }
 else {
-return refuse(validate64, instancePath+path288, 1);
+return refuse(validate64, instancePath+path295, 1);
 }
 }
 }
@@ -16745,16 +16804,16 @@ if(true){
 if(data6.port !== undefined){
 let data8 = data6.port;
 if(!(isInteger(data8))){
-return refuse(validate64, instancePath+path289, 3);
+return refuse(validate64, instancePath+path296, 3);
 }
 if(true){
 if(isNumber(data8)){
 if(data8 > 65535 || isNaN(data8)){
-return refuse(validate64, instancePath+path289, 43);
+return refuse(validate64, instancePath+path296, 44);
 }
 else {
 if(data8 < 1 || isNaN(data8)){
-return refuse(validate64, instancePath+path289, 5);
+return refuse(validate64, instancePath+path296, 5);
 }
 }
 }
@@ -16767,22 +16826,22 @@ if(data6.user !== undefined){
 let data9 = data6.user;
 if(true){
 if(isString(data9)){
-if(!pattern89.test(data9)){
-return refuse(validate64, instancePath+path300, 106);
+if(!pattern88.test(data9)){
+return refuse(validate64, instancePath+path308, 106);
 }
 else {
 if(isLonger(data9, 63)){
-return refuse(validate64, instancePath+path300, 172);
+return refuse(validate64, instancePath+path308, 172);
 }
 else {
 if(data9.length < 1){
-return refuse(validate64, instancePath+path300, 21);
+return refuse(validate64, instancePath+path308, 21);
 }
 }
 }
 }
 else {
-return refuse(validate64, instancePath+path300, 1);
+return refuse(validate64, instancePath+path308, 1);
 }
 }
 }
@@ -16793,17 +16852,17 @@ if(data6.passwordFile !== undefined){
 let data10 = data6.passwordFile;
 if(true){
 if(isString(data10)){
-if(!pattern46.test(data10)){
-return refuse(validate64, instancePath+path301, 71);
+if(!pattern45.test(data10)){
+return refuse(validate64, instancePath+path309, 71);
 }
 else {
 if(isLonger(data10, 4096)){
-return refuse(validate64, instancePath+path301, 34);
+return refuse(validate64, instancePath+path309, 34);
 }
 }
 }
 else {
-return refuse(validate64, instancePath+path301, 1);
+return refuse(validate64, instancePath+path309, 1);
 }
 }
 }
@@ -16813,10 +16872,10 @@ if(true){
 if(data6.sslMode !== undefined){
 let data11 = data6.sslMode;
 if(!isString(data11)){
-return refuse(validate64, instancePath+path302, 1);
+return refuse(validate64, instancePath+path310, 1);
 }
 if(!(((((data11 === "disable") || (data11 === "prefer")) || (data11 === "require")) || (data11 === "verify-ca")) || (data11 === "verify-full"))){
-return refuse(validate64, instancePath+path302, 49);
+return refuse(validate64, instancePath+path310, 50);
 }
 }
 else {
@@ -16826,17 +16885,17 @@ if(data6.authority !== undefined){
 let data12 = data6.authority;
 if(true){
 if(isString(data12)){
-if(!pattern46.test(data12)){
-return refuse(validate64, instancePath+path303, 71);
+if(!pattern45.test(data12)){
+return refuse(validate64, instancePath+path311, 71);
 }
 else {
 if(isLonger(data12, 4096)){
-return refuse(validate64, instancePath+path303, 34);
+return refuse(validate64, instancePath+path311, 34);
 }
 }
 }
 else {
-return refuse(validate64, instancePath+path303, 1);
+return refuse(validate64, instancePath+path311, 1);
 }
 }
 }
@@ -16847,22 +16906,22 @@ if(data6.service !== undefined){
 let data13 = data6.service;
 if(true){
 if(isString(data13)){
-if(!pattern89.test(data13)){
-return refuse(validate64, instancePath+path304, 106);
+if(!pattern88.test(data13)){
+return refuse(validate64, instancePath+path312, 106);
 }
 else {
 if(isLonger(data13, 63)){
-return refuse(validate64, instancePath+path304, 172);
+return refuse(validate64, instancePath+path312, 172);
 }
 else {
 if(data13.length < 1){
-return refuse(validate64, instancePath+path304, 21);
+return refuse(validate64, instancePath+path312, 21);
 }
 }
 }
 }
 else {
-return refuse(validate64, instancePath+path304, 1);
+return refuse(validate64, instancePath+path312, 1);
 }
 }
 }
@@ -16877,7 +16936,7 @@ else {
 }
 }
 else {
-return refuse(validate64, instancePath+path219, 18);
+return refuse(validate64, instancePath+path226, 18);
 }
 }
 }
@@ -16932,17 +16991,17 @@ let data0 = data.path;
 const _errs2 = errors;
 if(true){
 if(isString(data0)){
-if(!pattern46.test(data0)){
-return refuse(validate65, instancePath+path65, 71);
+if(!pattern45.test(data0)){
+return refuse(validate65, instancePath+path71, 71);
 }
 else {
 if(isLonger(data0, 4096)){
-return refuse(validate65, instancePath+path65, 34);
+return refuse(validate65, instancePath+path71, 34);
 }
 }
 }
 else {
-return refuse(validate65, instancePath+path65, 1);
+return refuse(validate65, instancePath+path71, 1);
 }
 }
 var valid0 = _errs2 === errors;
@@ -16966,17 +17025,17 @@ let data2 = data1[i0];
 const _errs6 = errors;
 if(true){
 if(isString(data2)){
-if(!pattern144.test(data2)){
-return refuse(validate65, instancePath+path50 + i0, 139);
+if(!pattern143.test(data2)){
+return refuse(validate65, instancePath+path306 + i0, 139);
 }
 else {
 if(isLonger(data2, 1024)){
-return refuse(validate65, instancePath+path50 + i0, 39);
+return refuse(validate65, instancePath+path306 + i0, 40);
 }
 }
 }
 else {
-return refuse(validate65, instancePath+path50 + i0, 1);
+return refuse(validate65, instancePath+path306 + i0, 1);
 }
 }
 var valid1 = _errs6 === errors;
@@ -16997,17 +17056,17 @@ let data3 = data.requirements;
 const _errs8 = errors;
 if(true){
 if(isString(data3)){
-if(!pattern46.test(data3)){
-return refuse(validate65, instancePath+path308, 71);
+if(!pattern45.test(data3)){
+return refuse(validate65, instancePath+path316, 71);
 }
 else {
 if(isLonger(data3, 4096)){
-return refuse(validate65, instancePath+path308, 34);
+return refuse(validate65, instancePath+path316, 34);
 }
 }
 }
 else {
-return refuse(validate65, instancePath+path308, 1);
+return refuse(validate65, instancePath+path316, 1);
 }
 }
 var valid0 = _errs8 === errors;
@@ -17020,17 +17079,17 @@ let data4 = data.python;
 const _errs10 = errors;
 if(true){
 if(isString(data4)){
-if(!pattern46.test(data4)){
-return refuse(validate65, instancePath+path309, 71);
+if(!pattern45.test(data4)){
+return refuse(validate65, instancePath+path317, 71);
 }
 else {
 if(isLonger(data4, 4096)){
-return refuse(validate65, instancePath+path309, 34);
+return refuse(validate65, instancePath+path317, 34);
 }
 }
 }
 else {
-return refuse(validate65, instancePath+path309, 1);
+return refuse(validate65, instancePath+path317, 1);
 }
 }
 var valid0 = _errs10 === errors;
@@ -17040,12 +17099,12 @@ let data5 = data.user;
 const _errs12 = errors;
 if(true){
 if(isString(data5)){
-if(!pattern63.test(data5)){
-return refuse(validate65, instancePath+path168, 87);
+if(!pattern62.test(data5)){
+return refuse(validate65, instancePath+path175, 87);
 }
 }
 else {
-return refuse(validate65, instancePath+path168, 1);
+return refuse(validate65, instancePath+path175, 1);
 }
 }
 var valid0 = _errs12 === errors;
@@ -17063,19 +17122,19 @@ for(const key1 in data6){
 const _errs16 = errors;
 if(true){
 if(isString(key1)){
-if(!pattern80.test(key1)){
-vErrors = noted(vErrors, instancePath+path193, 102);
+if(!pattern79.test(key1)){
+vErrors = noted(vErrors, instancePath+path200, 102);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path193, 1);
+vErrors = noted(vErrors, instancePath+path200, 1);
 errors++;
 }
 }
 var valid2 = _errs16 === errors;
 if(!valid2){
-vErrors = noted(vErrors, instancePath+path193, 64);
+vErrors = noted(vErrors, instancePath+path200, 65);
 errors++;
 validate65.errors = vErrors;
 return false;
@@ -17089,11 +17148,11 @@ const _errs19 = errors;
 if(true){
 if(isString(data7)){
 if(isLonger(data7, 65536)){
-return refuse(validate65, instancePath+path194 + key2.replace(/[~/]/g, escaped), 27);
+return refuse(validate65, instancePath+path201 + key2.replace(/[~/]/g, escaped), 27);
 }
 }
 else {
-return refuse(validate65, instancePath+path194 + key2.replace(/[~/]/g, escaped), 1);
+return refuse(validate65, instancePath+path201 + key2.replace(/[~/]/g, escaped), 1);
 }
 }
 var valid3 = _errs19 === errors;
@@ -17104,7 +17163,7 @@ break;
 }
 }
 else {
-return refuse(validate65, instancePath+path193, 18);
+return refuse(validate65, instancePath+path200, 18);
 }
 }
 var valid0 = _errs14 === errors;
@@ -17130,7 +17189,7 @@ return errors === 0;
 
 export const params_reboot = validate66;
 const schema76 = {};
-const pattern233 = new RegExp("^[A-Za-z0-9][\\w .:+-]*$", "u");
+const pattern232 = new RegExp("^[A-Za-z0-9][\\w .:+-]*$", "u");
 
 function validate66(data, {instancePath=""}={}){
 let vErrors = null;
@@ -17159,7 +17218,7 @@ if(data.name !== undefined){
 let data0 = data.name;
 if(true){
 if(isString(data0)){
-if(!pattern233.test(data0)){
+if(!pattern232.test(data0)){
 return refuse(validate66, instancePath+path22, 174);
 }
 else {
@@ -17178,27 +17237,27 @@ else {
 if(true){
 let data1 = data.when;
 if(!isString(data1)){
-return refuse(validate66, instancePath+path310, 1);
+return refuse(validate66, instancePath+path318, 1);
 }
 if(!((data1 === "required") || (data1 === "once"))){
-return refuse(validate66, instancePath+path310, 49);
+return refuse(validate66, instancePath+path318, 50);
 }
 if(true){
 if(data.path !== undefined){
 let data2 = data.path;
 if(true){
 if(isString(data2)){
-if(!pattern46.test(data2)){
-return refuse(validate66, instancePath+path65, 71);
+if(!pattern45.test(data2)){
+return refuse(validate66, instancePath+path71, 71);
 }
 else {
 if(isLonger(data2, 4096)){
-return refuse(validate66, instancePath+path65, 34);
+return refuse(validate66, instancePath+path71, 34);
 }
 }
 }
 else {
-return refuse(validate66, instancePath+path65, 1);
+return refuse(validate66, instancePath+path71, 1);
 }
 }
 }
@@ -17210,11 +17269,11 @@ let data3 = data.command;
 if(true){
 if(isArray(data3)){
 if(data3.length > 256){
-return refuse(validate66, instancePath+path83, 51);
+return refuse(validate66, instancePath+path89, 52);
 }
 else {
 if(data3.length < 1){
-return refuse(validate66, instancePath+path83, 41);
+return refuse(validate66, instancePath+path89, 42);
 }
 else {
 const len0 = data3.length;
@@ -17223,11 +17282,11 @@ let data4 = data3[i0];
 if(true){
 if(isString(data4)){
 if(isLonger(data4, 65536)){
-return refuse(validate66, instancePath+path161 + i0, 27);
+return refuse(validate66, instancePath+path168 + i0, 27);
 }
 }
 else {
-return refuse(validate66, instancePath+path161 + i0, 1);
+return refuse(validate66, instancePath+path168 + i0, 1);
 }
 }
 if(!true){
@@ -17238,7 +17297,7 @@ break;
 }
 }
 else {
-return refuse(validate66, instancePath+path83, 14);
+return refuse(validate66, instancePath+path89, 14);
 }
 }
 }
@@ -17247,16 +17306,16 @@ else {
 if(true){
 let data5 = data.quietWithinMs;
 if(!(isInteger(data5))){
-return refuse(validate66, instancePath+path311, 3);
+return refuse(validate66, instancePath+path319, 3);
 }
 if(true){
 if(isNumber(data5)){
 if(data5 > 86400000 || isNaN(data5)){
-return refuse(validate66, instancePath+path311, 57);
+return refuse(validate66, instancePath+path319, 58);
 }
 else {
 if(data5 < 0 || isNaN(data5)){
-return refuse(validate66, instancePath+path311, 7);
+return refuse(validate66, instancePath+path319, 7);
 }
 }
 }
@@ -17278,7 +17337,7 @@ return errors === 0;
 
 export const params_selinuxBoolean = validate67;
 const schema77 = {};
-const pattern235 = new RegExp("^[A-Za-z]\\w{0,127}$", "u");
+const pattern234 = new RegExp("^[A-Za-z]\\w{0,127}$", "u");
 
 function validate67(data, {instancePath=""}={}){
 let vErrors = null;
@@ -17304,7 +17363,7 @@ if(data.name !== undefined){
 let data0 = data.name;
 if(true){
 if(isString(data0)){
-if(!pattern235.test(data0)){
+if(!pattern234.test(data0)){
 return refuse(validate67, instancePath+path22, 175);
 }
 }
@@ -17317,7 +17376,7 @@ else {
 }
 if(true){
 if(typeof data.on !== "boolean"){
-return refuse(validate67, instancePath+path306, 28);
+return refuse(validate67, instancePath+path314, 28);
 }
 }
 }
@@ -17333,7 +17392,7 @@ return errors === 0;
 
 export const params_selinuxFileContext = validate68;
 const schema78 = {};
-const pattern236 = new RegExp("^(\\/(?!\\.\\.?(\\/|$))[\\w.+@-]+)+$", "u");
+const pattern235 = new RegExp("^(\\/(?!\\.\\.?(\\/|$))[\\w.+@-]+)+$", "u");
 
 function validate68(data, {instancePath=""}={}){
 let vErrors = null;
@@ -17356,17 +17415,17 @@ if(data.path !== undefined){
 let data0 = data.path;
 if(true){
 if(isString(data0)){
-if(!pattern236.test(data0)){
-return refuse(validate68, instancePath+path65, 176);
+if(!pattern235.test(data0)){
+return refuse(validate68, instancePath+path71, 176);
 }
 else {
 if(isLonger(data0, 1024)){
-return refuse(validate68, instancePath+path65, 39);
+return refuse(validate68, instancePath+path71, 40);
 }
 }
 }
 else {
-return refuse(validate68, instancePath+path65, 1);
+return refuse(validate68, instancePath+path71, 1);
 }
 }
 }
@@ -17377,7 +17436,7 @@ if(data.type !== undefined){
 let data1 = data.type;
 if(true){
 if(isString(data1)){
-if(!pattern235.test(data1)){
+if(!pattern234.test(data1)){
 return refuse(validate68, instancePath+path0, 175);
 }
 }
@@ -17402,7 +17461,7 @@ return errors === 0;
 
 export const params_selinuxPort = validate69;
 const schema79 = {};
-const pattern238 = new RegExp("^[1-9]\\d{0,4}(-[1-9]\\d{0,4})?\\/(tcp|udp)$", "u");
+const pattern237 = new RegExp("^[1-9]\\d{0,4}(-[1-9]\\d{0,4})?\\/(tcp|udp)$", "u");
 
 function validate69(data, {instancePath=""}={}){
 let vErrors = null;
@@ -17425,12 +17484,12 @@ if(data.port !== undefined){
 let data0 = data.port;
 if(true){
 if(isString(data0)){
-if(!pattern238.test(data0)){
-return refuse(validate69, instancePath+path60, 177);
+if(!pattern237.test(data0)){
+return refuse(validate69, instancePath+path66, 177);
 }
 }
 else {
-return refuse(validate69, instancePath+path60, 1);
+return refuse(validate69, instancePath+path66, 1);
 }
 }
 }
@@ -17441,7 +17500,7 @@ if(data.type !== undefined){
 let data1 = data.type;
 if(true){
 if(isString(data1)){
-if(!pattern235.test(data1)){
+if(!pattern234.test(data1)){
 return refuse(validate69, instancePath+path0, 175);
 }
 }
@@ -17490,7 +17549,7 @@ let data0 = data.name;
 const _errs2 = errors;
 if(true){
 if(isString(data0)){
-if(!pattern102.test(data0)){
+if(!pattern101.test(data0)){
 return refuse(validate70, instancePath+path22, 111);
 }
 else {
@@ -17512,7 +17571,7 @@ if(valid0){
 if(data.enabled !== undefined){
 const _errs4 = errors;
 if(typeof data.enabled !== "boolean"){
-return refuse(validate70, instancePath+path263, 28);
+return refuse(validate70, instancePath+path270, 28);
 }
 var valid0 = _errs4 === errors;
 }
@@ -17554,17 +17613,17 @@ let data5 = data4[i0];
 const _errs12 = errors;
 if(true){
 if(isString(data5)){
-if(!pattern76.test(data5)){
-return refuse(validate70, instancePath+path312 + i0, 100);
+if(!pattern75.test(data5)){
+return refuse(validate70, instancePath+path320 + i0, 100);
 }
 else {
 if(isLonger(data5, 4200)){
-return refuse(validate70, instancePath+path312 + i0, 69);
+return refuse(validate70, instancePath+path320 + i0, 69);
 }
 }
 }
 else {
-return refuse(validate70, instancePath+path312 + i0, 1);
+return refuse(validate70, instancePath+path320 + i0, 1);
 }
 }
 var valid1 = _errs12 === errors;
@@ -17595,17 +17654,17 @@ let data7 = data6[i1];
 const _errs16 = errors;
 if(true){
 if(isString(data7)){
-if(!pattern76.test(data7)){
-return refuse(validate70, instancePath+path313 + i1, 100);
+if(!pattern75.test(data7)){
+return refuse(validate70, instancePath+path321 + i1, 100);
 }
 else {
 if(isLonger(data7, 4200)){
-return refuse(validate70, instancePath+path313 + i1, 69);
+return refuse(validate70, instancePath+path321 + i1, 69);
 }
 }
 }
 else {
-return refuse(validate70, instancePath+path313 + i1, 1);
+return refuse(validate70, instancePath+path321 + i1, 1);
 }
 }
 var valid2 = _errs16 === errors;
@@ -17630,11 +17689,11 @@ const _errs18 = errors;
 if(true){
 if(isArray(data8)){
 if(data8.length > 64){
-return refuse(validate70, instancePath+path314, 40);
+return refuse(validate70, instancePath+path322, 41);
 }
 else {
 if(data8.length < 1){
-return refuse(validate70, instancePath+path314, 41);
+return refuse(validate70, instancePath+path322, 42);
 }
 else {
 var valid3 = true;
@@ -17645,16 +17704,16 @@ const _errs20 = errors;
 if(true){
 if(isString(data9)){
 if(isLonger(data9, 4096)){
-return refuse(validate70, instancePath+path315 + i2, 34);
+return refuse(validate70, instancePath+path323 + i2, 34);
 }
 else {
 if(data9.length < 1){
-return refuse(validate70, instancePath+path315 + i2, 21);
+return refuse(validate70, instancePath+path323 + i2, 21);
 }
 }
 }
 else {
-return refuse(validate70, instancePath+path315 + i2, 1);
+return refuse(validate70, instancePath+path323 + i2, 1);
 }
 }
 var valid3 = _errs20 === errors;
@@ -17666,7 +17725,7 @@ break;
 }
 }
 else {
-return refuse(validate70, instancePath+path314, 14);
+return refuse(validate70, instancePath+path322, 14);
 }
 }
 var valid0 = _errs18 === errors;
@@ -17679,10 +17738,10 @@ if(data.restart !== undefined){
 let data10 = data.restart;
 const _errs22 = errors;
 if(!isString(data10)){
-return refuse(validate70, instancePath+path316, 1);
+return refuse(validate70, instancePath+path324, 1);
 }
 if(!((data10 === "now") || (data10 === "later"))){
-return refuse(validate70, instancePath+path316, 49);
+return refuse(validate70, instancePath+path324, 50);
 }
 var valid0 = _errs22 === errors;
 }
@@ -17697,7 +17756,7 @@ const _errs25 = errors;
 let valid4 = false;
 const _errs26 = errors;
 if(typeof data11 !== "boolean"){
-vErrors = noted(vErrors, instancePath+path317, 28);
+vErrors = noted(vErrors, instancePath+path325, 28);
 errors++;
 }
 var _valid0 = _errs26 === errors;
@@ -17707,14 +17766,14 @@ if(true){
 if(isTable(data11)){
 let missing1;
 if((data11.unlessChanged === undefined) && (missing1 = "unlessChanged")){
-vErrors = noted(vErrors, instancePath+path317, lacking(missing1));
+vErrors = noted(vErrors, instancePath+path325, lacking(missing1));
 errors++;
 }
 else {
 const _errs30 = errors;
 for(const key1 in data11){
 if(!(key1 === "unlessChanged")){
-vErrors = noted(vErrors, instancePath+path317, 0);
+vErrors = noted(vErrors, instancePath+path325, 0);
 errors++;
 break;
 }
@@ -17726,7 +17785,7 @@ const _errs31 = errors;
 if(true){
 if(isArray(data12)){
 if(data12.length > 1000){
-vErrors = noted(vErrors, instancePath+path318, 30);
+vErrors = noted(vErrors, instancePath+path326, 30);
 errors++;
 }
 else {
@@ -17738,12 +17797,12 @@ const _errs33 = errors;
 if(true){
 if(isString(data13)){
 if(isLonger(data13, 4096)){
-vErrors = noted(vErrors, instancePath+path319 + i3, 34);
+vErrors = noted(vErrors, instancePath+path327 + i3, 34);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path319 + i3, 1);
+vErrors = noted(vErrors, instancePath+path327 + i3, 1);
 errors++;
 }
 }
@@ -17755,7 +17814,7 @@ break;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path318, 14);
+vErrors = noted(vErrors, instancePath+path326, 14);
 errors++;
 }
 }
@@ -17764,14 +17823,14 @@ errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path317, 18);
+vErrors = noted(vErrors, instancePath+path325, 18);
 errors++;
 }
 }
 var _valid0 = _errs28 === errors;
 valid4 = valid4 || _valid0;
 if(!valid4){
-vErrors = noted(vErrors, instancePath+path317, 10);
+vErrors = noted(vErrors, instancePath+path325, 10);
 errors++;
 validate70.errors = vErrors;
 return false;
@@ -17799,7 +17858,7 @@ const _errs35 = errors;
 if(true){
 if(isArray(data14)){
 if(data14.length > 256){
-return refuse(validate70, instancePath+path195, 51);
+return refuse(validate70, instancePath+path202, 52);
 }
 else {
 var valid7 = true;
@@ -17809,17 +17868,17 @@ let data15 = data14[i4];
 const _errs37 = errors;
 if(true){
 if(isString(data15)){
-if(!pattern81.test(data15)){
-return refuse(validate70, instancePath+path196 + i4, 103);
+if(!pattern80.test(data15)){
+return refuse(validate70, instancePath+path203 + i4, 103);
 }
 else {
 if(isLonger(data15, 300)){
-return refuse(validate70, instancePath+path196 + i4, 13);
+return refuse(validate70, instancePath+path203 + i4, 13);
 }
 }
 }
 else {
-return refuse(validate70, instancePath+path196 + i4, 1);
+return refuse(validate70, instancePath+path203 + i4, 1);
 }
 }
 var valid7 = _errs37 === errors;
@@ -17830,7 +17889,7 @@ break;
 }
 }
 else {
-return refuse(validate70, instancePath+path195, 14);
+return refuse(validate70, instancePath+path202, 14);
 }
 }
 var valid0 = _errs35 === errors;
@@ -17882,7 +17941,7 @@ if(data.name !== undefined){
 let data0 = data.name;
 if(true){
 if(isString(data0)){
-if(!pattern103.test(data0)){
+if(!pattern102.test(data0)){
 return refuse(validate71, instancePath+path22, 113);
 }
 else {
@@ -17957,11 +18016,11 @@ const _errs3 = errors;
 let valid1 = false;
 const _errs4 = errors;
 if(!isString(data0)){
-vErrors = noted(vErrors, instancePath+path65, 1);
+vErrors = noted(vErrors, instancePath+path71, 1);
 errors++;
 }
 if("all" !== data0){
-vErrors = noted(vErrors, instancePath+path65, 2);
+vErrors = noted(vErrors, instancePath+path71, 2);
 errors++;
 }
 var _valid0 = _errs4 === errors;
@@ -17969,26 +18028,26 @@ valid1 = valid1 || _valid0;
 const _errs6 = errors;
 if(true){
 if(isString(data0)){
-if(!pattern46.test(data0)){
-vErrors = noted(vErrors, instancePath+path65, 71);
+if(!pattern45.test(data0)){
+vErrors = noted(vErrors, instancePath+path71, 71);
 errors++;
 }
 else {
 if(isLonger(data0, 4096)){
-vErrors = noted(vErrors, instancePath+path65, 34);
+vErrors = noted(vErrors, instancePath+path71, 34);
 errors++;
 }
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path65, 1);
+vErrors = noted(vErrors, instancePath+path71, 1);
 errors++;
 }
 }
 var _valid0 = _errs6 === errors;
 valid1 = valid1 || _valid0;
 if(!valid1){
-vErrors = noted(vErrors, instancePath+path65, 10);
+vErrors = noted(vErrors, instancePath+path71, 10);
 errors++;
 validate72.errors = vErrors;
 return false;
@@ -18012,7 +18071,7 @@ var valid0 = true;
 if(valid0){
 const _errs8 = errors;
 if(typeof data.on !== "boolean"){
-return refuse(validate72, instancePath+path306, 28);
+return refuse(validate72, instancePath+path314, 28);
 }
 var valid0 = _errs8 === errors;
 if(valid0){
@@ -18020,16 +18079,16 @@ if(data.sizeMiB !== undefined){
 let data2 = data.sizeMiB;
 const _errs10 = errors;
 if(!(isInteger(data2))){
-return refuse(validate72, instancePath+path320, 3);
+return refuse(validate72, instancePath+path328, 3);
 }
 if(errors === _errs10){
 if(isNumber(data2)){
 if(data2 > 1048576 || isNaN(data2)){
-return refuse(validate72, instancePath+path320, 178);
+return refuse(validate72, instancePath+path328, 178);
 }
 else {
 if(data2 < 1 || isNaN(data2)){
-return refuse(validate72, instancePath+path320, 5);
+return refuse(validate72, instancePath+path328, 5);
 }
 }
 }
@@ -18044,16 +18103,16 @@ if(data.priority !== undefined){
 let data3 = data.priority;
 const _errs12 = errors;
 if(!(isInteger(data3))){
-return refuse(validate72, instancePath+path215, 3);
+return refuse(validate72, instancePath+path222, 3);
 }
 if(errors === _errs12){
 if(isNumber(data3)){
 if(data3 > 32767 || isNaN(data3)){
-return refuse(validate72, instancePath+path215, 179);
+return refuse(validate72, instancePath+path222, 179);
 }
 else {
 if(data3 < 0 || isNaN(data3)){
-return refuse(validate72, instancePath+path215, 7);
+return refuse(validate72, instancePath+path222, 7);
 }
 }
 }
@@ -18079,8 +18138,8 @@ return errors === 0;
 
 export const params_sysctl = validate73;
 const schema83 = {};
-const pattern246 = new RegExp("^[A-Za-z0-9_-]+([./][A-Za-z0-9_:.-]+)+$", "u");
-const pattern247 = new RegExp("^[^\\n\\r]*\\S[^\\n\\r]*$", "u");
+const pattern245 = new RegExp("^[A-Za-z0-9_-]+([./][A-Za-z0-9_:.-]+)+$", "u");
+const pattern246 = new RegExp("^[^\\n\\r]*\\S[^\\n\\r]*$", "u");
 
 function validate73(data, {instancePath=""}={}){
 let vErrors = null;
@@ -18103,7 +18162,7 @@ if(data.name !== undefined){
 let data0 = data.name;
 if(true){
 if(isString(data0)){
-if(!pattern246.test(data0)){
+if(!pattern245.test(data0)){
 return refuse(validate73, instancePath+path22, 180);
 }
 else {
@@ -18124,22 +18183,22 @@ if(data.value !== undefined){
 let data1 = data.value;
 if(true){
 if(isString(data1)){
-if(!pattern247.test(data1)){
-return refuse(validate73, instancePath+path321, 181);
+if(!pattern246.test(data1)){
+return refuse(validate73, instancePath+path329, 181);
 }
 else {
 if(isLonger(data1, 4096)){
-return refuse(validate73, instancePath+path321, 34);
+return refuse(validate73, instancePath+path329, 34);
 }
 else {
 if(data1.length < 1){
-return refuse(validate73, instancePath+path321, 21);
+return refuse(validate73, instancePath+path329, 21);
 }
 }
 }
 }
 else {
-return refuse(validate73, instancePath+path321, 1);
+return refuse(validate73, instancePath+path329, 1);
 }
 }
 }
@@ -18159,8 +18218,8 @@ return errors === 0;
 
 export const params_timer = validate74;
 const schema84 = {"properties":{"name":0,"argv":0,"calendar":0,"spreadMs":0,"catchUp":0,"user":0,"directory":0,"environmentFile":0,"timeoutMs":0,"mutex":0,"mutexWaitMs":0}};
-const pattern248 = new RegExp("^[A-Za-z0-9][A-Za-z0-9_.-]{0,99}$", "u");
-const pattern249 = new RegExp("^[^\\n\\r%]+$", "u");
+const pattern247 = new RegExp("^[A-Za-z0-9][A-Za-z0-9_.-]{0,99}$", "u");
+const pattern248 = new RegExp("^[^\\n\\r%]+$", "u");
 
 function validate74(data, {instancePath=""}={}){
 let vErrors = null;
@@ -18195,7 +18254,7 @@ if(data.name !== undefined){
 let data0 = data.name;
 if(true){
 if(isString(data0)){
-if(!pattern248.test(data0)){
+if(!pattern247.test(data0)){
 return refuse(validate74, instancePath+path22, 182);
 }
 }
@@ -18212,11 +18271,11 @@ let data1 = data.argv;
 if(true){
 if(isArray(data1)){
 if(data1.length > 256){
-return refuse(validate74, instancePath+path70, 51);
+return refuse(validate74, instancePath+path76, 52);
 }
 else {
 if(data1.length < 1){
-return refuse(validate74, instancePath+path70, 41);
+return refuse(validate74, instancePath+path76, 42);
 }
 else {
 const len0 = data1.length;
@@ -18225,11 +18284,11 @@ let data2 = data1[i0];
 if(true){
 if(isString(data2)){
 if(isLonger(data2, 65536)){
-return refuse(validate74, instancePath+path71 + i0, 27);
+return refuse(validate74, instancePath+path77 + i0, 27);
 }
 }
 else {
-return refuse(validate74, instancePath+path71 + i0, 1);
+return refuse(validate74, instancePath+path77 + i0, 1);
 }
 }
 if(!true){
@@ -18240,7 +18299,7 @@ break;
 }
 }
 else {
-return refuse(validate74, instancePath+path70, 14);
+return refuse(validate74, instancePath+path76, 14);
 }
 }
 }
@@ -18251,22 +18310,22 @@ if(data.calendar !== undefined){
 let data3 = data.calendar;
 if(true){
 if(isString(data3)){
-if(!pattern249.test(data3)){
-return refuse(validate74, instancePath+path322, 183);
+if(!pattern248.test(data3)){
+return refuse(validate74, instancePath+path330, 183);
 }
 else {
 if(isLonger(data3, 200)){
-return refuse(validate74, instancePath+path322, 25);
+return refuse(validate74, instancePath+path330, 25);
 }
 else {
 if(data3.length < 1){
-return refuse(validate74, instancePath+path322, 21);
+return refuse(validate74, instancePath+path330, 21);
 }
 }
 }
 }
 else {
-return refuse(validate74, instancePath+path322, 1);
+return refuse(validate74, instancePath+path330, 1);
 }
 }
 }
@@ -18298,12 +18357,12 @@ if(data.user !== undefined){
 let data6 = data.user;
 if(true){
 if(isString(data6)){
-if(!pattern63.test(data6)){
-return refuse(validate74, instancePath+path168, 87);
+if(!pattern62.test(data6)){
+return refuse(validate74, instancePath+path175, 87);
 }
 }
 else {
-return refuse(validate74, instancePath+path168, 1);
+return refuse(validate74, instancePath+path175, 1);
 }
 }
 }
@@ -18314,17 +18373,17 @@ if(data.directory !== undefined){
 let data7 = data.directory;
 if(true){
 if(isString(data7)){
-if(!pattern46.test(data7)){
-return refuse(validate74, instancePath+path192, 71);
+if(!pattern45.test(data7)){
+return refuse(validate74, instancePath+path199, 71);
 }
 else {
 if(isLonger(data7, 4096)){
-return refuse(validate74, instancePath+path192, 34);
+return refuse(validate74, instancePath+path199, 34);
 }
 }
 }
 else {
-return refuse(validate74, instancePath+path192, 1);
+return refuse(validate74, instancePath+path199, 1);
 }
 }
 }
@@ -18335,17 +18394,17 @@ if(data.environmentFile !== undefined){
 let data8 = data.environmentFile;
 if(true){
 if(isString(data8)){
-if(!pattern46.test(data8)){
-return refuse(validate74, instancePath+path323, 71);
+if(!pattern45.test(data8)){
+return refuse(validate74, instancePath+path331, 71);
 }
 else {
 if(isLonger(data8, 4096)){
-return refuse(validate74, instancePath+path323, 34);
+return refuse(validate74, instancePath+path331, 34);
 }
 }
 }
 else {
-return refuse(validate74, instancePath+path323, 1);
+return refuse(validate74, instancePath+path331, 1);
 }
 }
 }
@@ -18354,16 +18413,16 @@ else {
 if(true){
 let data9 = data.timeoutMs;
 if(!(isInteger(data9))){
-return refuse(validate74, instancePath+path61, 3);
+return refuse(validate74, instancePath+path67, 3);
 }
 if(true){
 if(isNumber(data9)){
 if(data9 > 2678400000 || isNaN(data9)){
-return refuse(validate74, instancePath+path61, 184);
+return refuse(validate74, instancePath+path67, 184);
 }
 else {
 if(data9 < 1000 || isNaN(data9)){
-return refuse(validate74, instancePath+path61, 16);
+return refuse(validate74, instancePath+path67, 16);
 }
 }
 }
@@ -18373,12 +18432,12 @@ if(data.mutex !== undefined){
 let data10 = data.mutex;
 if(true){
 if(isString(data10)){
-if(!pattern248.test(data10)){
-return refuse(validate74, instancePath+path324, 182);
+if(!pattern247.test(data10)){
+return refuse(validate74, instancePath+path332, 182);
 }
 }
 else {
-return refuse(validate74, instancePath+path324, 1);
+return refuse(validate74, instancePath+path332, 1);
 }
 }
 }
@@ -18387,16 +18446,16 @@ else {
 if(true){
 let data11 = data.mutexWaitMs;
 if(!(isInteger(data11))){
-return refuse(validate74, instancePath+path325, 3);
+return refuse(validate74, instancePath+path333, 3);
 }
 if(true){
 if(isNumber(data11)){
 if(data11 > 2678400000 || isNaN(data11)){
-return refuse(validate74, instancePath+path325, 184);
+return refuse(validate74, instancePath+path333, 184);
 }
 else {
 if(data11 < 0 || isNaN(data11)){
-return refuse(validate74, instancePath+path325, 7);
+return refuse(validate74, instancePath+path333, 7);
 }
 }
 }
@@ -18424,7 +18483,7 @@ return errors === 0;
 
 export const params_timezone = validate75;
 const schema85 = {};
-const pattern254 = new RegExp("^[A-Za-z0-9_+-]+(\\/[A-Za-z0-9_+-]+)*$", "u");
+const pattern253 = new RegExp("^[A-Za-z0-9_+-]+(\\/[A-Za-z0-9_+-]+)*$", "u");
 
 function validate75(data, {instancePath=""}={}){
 let vErrors = null;
@@ -18447,17 +18506,17 @@ if(data.zone !== undefined){
 let data0 = data.zone;
 if(true){
 if(isString(data0)){
-if(!pattern254.test(data0)){
-return refuse(validate75, instancePath+path326, 185);
+if(!pattern253.test(data0)){
+return refuse(validate75, instancePath+path334, 185);
 }
 else {
 if(isLonger(data0, 100)){
-return refuse(validate75, instancePath+path326, 73);
+return refuse(validate75, instancePath+path334, 73);
 }
 }
 }
 else {
-return refuse(validate75, instancePath+path326, 1);
+return refuse(validate75, instancePath+path334, 1);
 }
 }
 }
@@ -18474,8 +18533,8 @@ return errors === 0;
 
 export const params_unit = validate76;
 const schema86 = {};
-const pattern255 = new RegExp("^[A-Za-z0-9:_.\\\\@-]+\\.(service|socket|mount|automount|swap|target|path|timer|slice)$", "u");
-const pattern256 = new RegExp("^[A-Za-z0-9_.-]+$", "u");
+const pattern254 = new RegExp("^[A-Za-z0-9:_.\\\\@-]+\\.(service|socket|mount|automount|swap|target|path|timer|slice)$", "u");
+const pattern255 = new RegExp("^[A-Za-z0-9_.-]+$", "u");
 
 function validate76(data, {instancePath=""}={}){
 let vErrors = null;
@@ -18498,7 +18557,7 @@ if(data.name !== undefined){
 let data0 = data.name;
 if(true){
 if(isString(data0)){
-if(!pattern255.test(data0)){
+if(!pattern254.test(data0)){
 return refuse(validate76, instancePath+path22, 186);
 }
 else {
@@ -18519,17 +18578,17 @@ if(data.dropIn !== undefined){
 let data1 = data.dropIn;
 if(true){
 if(isString(data1)){
-if(!pattern256.test(data1)){
-return refuse(validate76, instancePath+path327, 187);
+if(!pattern255.test(data1)){
+return refuse(validate76, instancePath+path335, 187);
 }
 else {
 if(isLonger(data1, 200)){
-return refuse(validate76, instancePath+path327, 25);
+return refuse(validate76, instancePath+path335, 25);
 }
 }
 }
 else {
-return refuse(validate76, instancePath+path327, 1);
+return refuse(validate76, instancePath+path335, 1);
 }
 }
 }
@@ -18566,7 +18625,7 @@ return errors === 0;
 
 export const params_unmanaged = validate77;
 const schema87 = {};
-const pattern257 = new RegExp("^(package|repository|file|unit|cron|sudo|sysctl|program|user|group|key|listener|container|mount|drift) .+$", "u");
+const pattern256 = new RegExp("^(package|repository|file|unit|cron|sudo|sysctl|program|user|group|key|listener|container|mount|drift) .+$", "u");
 
 function validate77(data, {instancePath=""}={}){
 let vErrors = null;
@@ -18589,17 +18648,17 @@ if(data.finding !== undefined){
 let data0 = data.finding;
 if(true){
 if(isString(data0)){
-if(!pattern257.test(data0)){
-return refuse(validate77, instancePath+path328, 188);
+if(!pattern256.test(data0)){
+return refuse(validate77, instancePath+path336, 188);
 }
 else {
 if(isLonger(data0, 4096)){
-return refuse(validate77, instancePath+path328, 34);
+return refuse(validate77, instancePath+path336, 34);
 }
 }
 }
 else {
-return refuse(validate77, instancePath+path328, 1);
+return refuse(validate77, instancePath+path336, 1);
 }
 }
 }
@@ -18611,16 +18670,16 @@ let data1 = data.reason;
 if(true){
 if(isString(data1)){
 if(isLonger(data1, 1000)){
-return refuse(validate77, instancePath+path329, 115);
+return refuse(validate77, instancePath+path337, 115);
 }
 else {
 if(data1.length < 1){
-return refuse(validate77, instancePath+path329, 21);
+return refuse(validate77, instancePath+path337, 21);
 }
 }
 }
 else {
-return refuse(validate77, instancePath+path329, 1);
+return refuse(validate77, instancePath+path337, 1);
 }
 }
 }
@@ -18640,7 +18699,7 @@ return errors === 0;
 
 export const params_user = validate78;
 const schema88 = {"properties":{"name":0,"uid":0,"group":0,"groups":0,"append":0,"password":0,"locked":0,"comment":0,"home":0,"shell":0,"system":0,"createHome":0}};
-const pattern261 = new RegExp("^[^:\\n\\r]*$", "u");
+const pattern260 = new RegExp("^[^:\\n\\r]*$", "u");
 
 function validate78(data, {instancePath=""}={}){
 let vErrors = null;
@@ -18666,7 +18725,7 @@ if(data.name !== undefined){
 let data0 = data.name;
 if(true){
 if(isString(data0)){
-if(!pattern148.test(data0)){
+if(!pattern147.test(data0)){
 return refuse(validate78, instancePath+path22, 141);
 }
 else {
@@ -18686,16 +18745,16 @@ if(true){
 if(data.uid !== undefined){
 let data1 = data.uid;
 if(!(isInteger(data1))){
-return refuse(validate78, instancePath+path330, 3);
+return refuse(validate78, instancePath+path338, 3);
 }
 if(true){
 if(isNumber(data1)){
 if(data1 > 4294967294 || isNaN(data1)){
-return refuse(validate78, instancePath+path330, 143);
+return refuse(validate78, instancePath+path338, 143);
 }
 else {
 if(data1 < 0 || isNaN(data1)){
-return refuse(validate78, instancePath+path330, 7);
+return refuse(validate78, instancePath+path338, 7);
 }
 }
 }
@@ -18708,17 +18767,17 @@ if(data.group !== undefined){
 let data2 = data.group;
 if(true){
 if(isString(data2)){
-if(!pattern148.test(data2)){
-return refuse(validate78, instancePath+path72, 141);
+if(!pattern147.test(data2)){
+return refuse(validate78, instancePath+path78, 141);
 }
 else {
 if(isLonger(data2, 32)){
-return refuse(validate78, instancePath+path72, 142);
+return refuse(validate78, instancePath+path78, 142);
 }
 }
 }
 else {
-return refuse(validate78, instancePath+path72, 1);
+return refuse(validate78, instancePath+path78, 1);
 }
 }
 }
@@ -18730,7 +18789,7 @@ let data3 = data.groups;
 if(true){
 if(isArray(data3)){
 if(data3.length > 100){
-return refuse(validate78, instancePath+path331, 68);
+return refuse(validate78, instancePath+path339, 37);
 }
 else {
 const len0 = data3.length;
@@ -18738,17 +18797,17 @@ for(let i0=0; i0<len0; i0++){
 let data4 = data3[i0];
 if(true){
 if(isString(data4)){
-if(!pattern148.test(data4)){
-return refuse(validate78, instancePath+path332 + i0, 141);
+if(!pattern147.test(data4)){
+return refuse(validate78, instancePath+path340 + i0, 141);
 }
 else {
 if(isLonger(data4, 32)){
-return refuse(validate78, instancePath+path332 + i0, 142);
+return refuse(validate78, instancePath+path340 + i0, 142);
 }
 }
 }
 else {
-return refuse(validate78, instancePath+path332 + i0, 1);
+return refuse(validate78, instancePath+path340 + i0, 1);
 }
 }
 if(!true){
@@ -18758,7 +18817,7 @@ break;
 }
 }
 else {
-return refuse(validate78, instancePath+path331, 14);
+return refuse(validate78, instancePath+path339, 14);
 }
 }
 }
@@ -18778,11 +18837,11 @@ let data6 = data.password;
 if(true){
 if(isString(data6)){
 if(isLonger(data6, 2000)){
-return refuse(validate78, instancePath+path69, 189);
+return refuse(validate78, instancePath+path75, 189);
 }
 }
 else {
-return refuse(validate78, instancePath+path69, 1);
+return refuse(validate78, instancePath+path75, 1);
 }
 }
 }
@@ -18801,22 +18860,22 @@ if(data.comment !== undefined){
 let data8 = data.comment;
 if(true){
 if(isString(data8)){
-if(!pattern261.test(data8)){
-return refuse(validate78, instancePath+path235, 190);
+if(!pattern260.test(data8)){
+return refuse(validate78, instancePath+path242, 190);
 }
 else {
 if(isLonger(data8, 200)){
-return refuse(validate78, instancePath+path235, 25);
+return refuse(validate78, instancePath+path242, 25);
 }
 else {
 if(data8.length < 1){
-return refuse(validate78, instancePath+path235, 21);
+return refuse(validate78, instancePath+path242, 21);
 }
 }
 }
 }
 else {
-return refuse(validate78, instancePath+path235, 1);
+return refuse(validate78, instancePath+path242, 1);
 }
 }
 }
@@ -18827,17 +18886,17 @@ if(data.home !== undefined){
 let data9 = data.home;
 if(true){
 if(isString(data9)){
-if(!pattern46.test(data9)){
-return refuse(validate78, instancePath+path333, 71);
+if(!pattern45.test(data9)){
+return refuse(validate78, instancePath+path341, 71);
 }
 else {
 if(isLonger(data9, 4096)){
-return refuse(validate78, instancePath+path333, 34);
+return refuse(validate78, instancePath+path341, 34);
 }
 }
 }
 else {
-return refuse(validate78, instancePath+path333, 1);
+return refuse(validate78, instancePath+path341, 1);
 }
 }
 }
@@ -18848,17 +18907,17 @@ if(data.shell !== undefined){
 let data10 = data.shell;
 if(true){
 if(isString(data10)){
-if(!pattern46.test(data10)){
-return refuse(validate78, instancePath+path334, 71);
+if(!pattern45.test(data10)){
+return refuse(validate78, instancePath+path342, 71);
 }
 else {
 if(isLonger(data10, 4096)){
-return refuse(validate78, instancePath+path334, 34);
+return refuse(validate78, instancePath+path342, 34);
 }
 }
 }
 else {
-return refuse(validate78, instancePath+path334, 1);
+return refuse(validate78, instancePath+path342, 1);
 }
 }
 }
@@ -18866,7 +18925,7 @@ else {
 }
 if(true){
 if(typeof data.system !== "boolean"){
-return refuse(validate78, instancePath+path256, 28);
+return refuse(validate78, instancePath+path263, 28);
 }
 if(true){
 if(data.createHome !== undefined){
@@ -18900,8 +18959,8 @@ return errors === 0;
 
 export const params_wait = validate79;
 const schema89 = {"properties":{"name":0,"port":0,"host":0,"url":0,"status":0,"command":0,"path":0,"timeoutMs":0,"everyMs":0}};
-const pattern264 = new RegExp("^[A-Za-z0-9:_.-]{1,253}$", "u");
-const pattern265 = new RegExp("^https?:\\/\\/[^\\s]+$", "u");
+const pattern263 = new RegExp("^[A-Za-z0-9:_.-]{1,253}$", "u");
+const pattern264 = new RegExp("^https?:\\/\\/[^\\s]+$", "u");
 
 function validate79(data, {instancePath=""}={}){
 let vErrors = null;
@@ -18956,16 +19015,16 @@ if(true){
 if(data.port !== undefined){
 let data1 = data.port;
 if(!(isInteger(data1))){
-return refuse(validate79, instancePath+path60, 3);
+return refuse(validate79, instancePath+path66, 3);
 }
 if(true){
 if(isNumber(data1)){
 if(data1 > 65535 || isNaN(data1)){
-return refuse(validate79, instancePath+path60, 43);
+return refuse(validate79, instancePath+path66, 44);
 }
 else {
 if(data1 < 1 || isNaN(data1)){
-return refuse(validate79, instancePath+path60, 5);
+return refuse(validate79, instancePath+path66, 5);
 }
 }
 }
@@ -18977,7 +19036,7 @@ if(true){
 let data2 = data.host;
 if(true){
 if(isString(data2)){
-if(!pattern264.test(data2)){
+if(!pattern263.test(data2)){
 return refuse(validate79, instancePath+path2, 191);
 }
 }
@@ -18990,17 +19049,17 @@ if(data.url !== undefined){
 let data3 = data.url;
 if(true){
 if(isString(data3)){
-if(!pattern265.test(data3)){
-return refuse(validate79, instancePath+path62, 192);
+if(!pattern264.test(data3)){
+return refuse(validate79, instancePath+path68, 192);
 }
 else {
 if(isLonger(data3, 2048)){
-return refuse(validate79, instancePath+path62, 47);
+return refuse(validate79, instancePath+path68, 48);
 }
 }
 }
 else {
-return refuse(validate79, instancePath+path62, 1);
+return refuse(validate79, instancePath+path68, 1);
 }
 }
 }
@@ -19011,27 +19070,27 @@ let data4 = data.status;
 if(true){
 if(isArray(data4)){
 if(data4.length > 20){
-return refuse(validate79, instancePath+path335, 75);
+return refuse(validate79, instancePath+path343, 75);
 }
 else {
 if(data4.length < 1){
-return refuse(validate79, instancePath+path335, 41);
+return refuse(validate79, instancePath+path343, 42);
 }
 else {
 const len0 = data4.length;
 for(let i0=0; i0<len0; i0++){
 let data5 = data4[i0];
 if(!(isInteger(data5))){
-return refuse(validate79, instancePath+path336 + i0, 3);
+return refuse(validate79, instancePath+path344 + i0, 3);
 }
 if(true){
 if(isNumber(data5)){
 if(data5 > 599 || isNaN(data5)){
-return refuse(validate79, instancePath+path336 + i0, 193);
+return refuse(validate79, instancePath+path344 + i0, 193);
 }
 else {
 if(data5 < 100 || isNaN(data5)){
-return refuse(validate79, instancePath+path336 + i0, 45);
+return refuse(validate79, instancePath+path344 + i0, 46);
 }
 }
 }
@@ -19044,7 +19103,7 @@ break;
 }
 }
 else {
-return refuse(validate79, instancePath+path335, 14);
+return refuse(validate79, instancePath+path343, 14);
 }
 }
 if(true){
@@ -19053,11 +19112,11 @@ let data6 = data.command;
 if(true){
 if(isArray(data6)){
 if(data6.length > 256){
-return refuse(validate79, instancePath+path83, 51);
+return refuse(validate79, instancePath+path89, 52);
 }
 else {
 if(data6.length < 1){
-return refuse(validate79, instancePath+path83, 41);
+return refuse(validate79, instancePath+path89, 42);
 }
 else {
 const len1 = data6.length;
@@ -19066,11 +19125,11 @@ let data7 = data6[i1];
 if(true){
 if(isString(data7)){
 if(isLonger(data7, 65536)){
-return refuse(validate79, instancePath+path161 + i1, 27);
+return refuse(validate79, instancePath+path168 + i1, 27);
 }
 }
 else {
-return refuse(validate79, instancePath+path161 + i1, 1);
+return refuse(validate79, instancePath+path168 + i1, 1);
 }
 }
 if(!true){
@@ -19081,7 +19140,7 @@ break;
 }
 }
 else {
-return refuse(validate79, instancePath+path83, 14);
+return refuse(validate79, instancePath+path89, 14);
 }
 }
 }
@@ -19092,17 +19151,17 @@ if(data.path !== undefined){
 let data8 = data.path;
 if(true){
 if(isString(data8)){
-if(!pattern46.test(data8)){
-return refuse(validate79, instancePath+path65, 71);
+if(!pattern45.test(data8)){
+return refuse(validate79, instancePath+path71, 71);
 }
 else {
 if(isLonger(data8, 4096)){
-return refuse(validate79, instancePath+path65, 34);
+return refuse(validate79, instancePath+path71, 34);
 }
 }
 }
 else {
-return refuse(validate79, instancePath+path65, 1);
+return refuse(validate79, instancePath+path71, 1);
 }
 }
 }
@@ -19111,16 +19170,16 @@ else {
 if(true){
 let data9 = data.timeoutMs;
 if(!(isInteger(data9))){
-return refuse(validate79, instancePath+path61, 3);
+return refuse(validate79, instancePath+path67, 3);
 }
 if(true){
 if(isNumber(data9)){
 if(data9 > 86400000 || isNaN(data9)){
-return refuse(validate79, instancePath+path61, 57);
+return refuse(validate79, instancePath+path67, 58);
 }
 else {
 if(data9 < 1000 || isNaN(data9)){
-return refuse(validate79, instancePath+path61, 16);
+return refuse(validate79, instancePath+path67, 16);
 }
 }
 }
@@ -19128,16 +19187,16 @@ return refuse(validate79, instancePath+path61, 16);
 if(true){
 let data10 = data.everyMs;
 if(!(isInteger(data10))){
-return refuse(validate79, instancePath+path337, 3);
+return refuse(validate79, instancePath+path345, 3);
 }
 if(true){
 if(isNumber(data10)){
 if(data10 > 600000 || isNaN(data10)){
-return refuse(validate79, instancePath+path337, 15);
+return refuse(validate79, instancePath+path345, 15);
 }
 else {
 if(data10 < 100 || isNaN(data10)){
-return refuse(validate79, instancePath+path337, 45);
+return refuse(validate79, instancePath+path345, 46);
 }
 }
 }
@@ -19226,6 +19285,7 @@ const texts = [
 "must NOT have more than 4096 characters",
 "must match pattern \"^[0-9a-z-]{4,40}\\/[a-z0-9.-]{1,110}@[a-z0-9-]{1,63}\\/(prepare|stage|drain|converge|undrain|job)\\/[0-9]{1,6}$\"",
 "must NOT have more than 1500 items",
+"must NOT have more than 100 items",
 "must NOT have more than 16 items",
 "must NOT have more than 1024 items",
 "must NOT have more than 1024 characters",
@@ -19257,7 +19317,6 @@ const texts = [
 "must match pattern \"^[0-9a-z-]{4,40}$\"",
 "must NOT have more than 20000 items",
 "must match pattern \"^([a-z][a-z0-9-]{0,62}\\.)?[a-z][a-zA-Z0-9]{0,40}$\"",
-"must NOT have more than 100 items",
 "must NOT have more than 4200 characters",
 "must NOT have fewer than 3 characters",
 "must match pattern \"^\\/([^/\\0]+(\\/[^/\\0]+)*)?$\"",
@@ -19432,296 +19491,304 @@ const path44 = "/preparation/packages";
 const path45 = "/preparation/packages/";
 const path46 = "/preparation/resources";
 const path47 = "/preparation/resources/";
-const path48 = "/preparation/installs";
-const path49 = "/preparation/installs/";
-const path50 = "/packages/";
-const path51 = "/start";
-const path52 = "/checks";
-const path53 = "/checks/mayStop";
-const path54 = "/checks/mayStop/";
-const path55 = "/checks/noUndo";
-const path56 = "/due";
-const path57 = "/asks";
-const path58 = "/asks/";
-const path59 = "/ask";
-const path60 = "/port";
-const path61 = "/timeoutMs";
-const path62 = "/url";
-const path63 = "/headers";
-const path64 = "/headers/Host";
-const path65 = "/path";
-const path66 = "/as";
-const path67 = "/words";
-const path68 = "/words/";
-const path69 = "/password";
-const path70 = "/argv";
-const path71 = "/argv/";
-const path72 = "/group";
-const path73 = "/reads";
-const path74 = "/ports";
-const path75 = "/ports/";
-const path76 = "/transport";
-const path77 = "/forMs";
-const path78 = "/unit";
-const path79 = "/lines";
-const path80 = "/withinMs";
-const path81 = "/units";
-const path82 = "/units/";
-const path83 = "/command";
-const path84 = "/tty";
-const path85 = "/interactive";
-const path86 = "/interactive/columns";
-const path87 = "/interactive/rows";
-const path88 = "/window";
-const path89 = "/stream";
-const path90 = "/bytes";
-const path91 = "/at";
-const path92 = "/last";
-const path93 = "/size";
-const path94 = "/size/columns";
-const path95 = "/size/rows";
-const path96 = "/worker";
-const path97 = "/of";
-const path98 = "/certificate";
-const path99 = "/admitted";
-const path100 = "/signature";
-const path101 = "/schema";
-const path102 = "/formerly";
-const path103 = "/formerly/";
-const path104 = "/undo";
-const path105 = "/resources";
-const path106 = "/resources/";
-const path107 = "/kind";
-const path108 = "/key";
-const path109 = "/params";
-const path110 = "/remove";
-const path111 = "/parallel";
-const path112 = "/onlyIf";
-const path113 = "/onlyIf/";
-const path114 = "/guardWrites";
-const path115 = "/pack";
-const path116 = "/paths";
-const path117 = "/paths/files";
-const path118 = "/paths/files/";
-const path119 = "/paths/trees";
-const path120 = "/paths/trees/";
-const path121 = "/paths/edits";
-const path122 = "/paths/edits/";
-const path123 = "/paths/data";
-const path124 = "/paths/data/";
-const path125 = "/paths/needs";
-const path126 = "/paths/needs/";
-const path127 = "/paths/clears";
-const path128 = "/paths/clears/";
-const path129 = "/source";
-const path130 = "/source/file";
-const path131 = "/source/line";
-const path132 = "/source/column";
-const path133 = "/elsewhere";
-const path134 = "/elsewhere/";
-const path135 = "/prepares";
-const path136 = "/secrets";
-const path137 = "/secrets/";
-const path138 = "/uris";
-const path139 = "/uris/";
-const path140 = "/suites";
-const path141 = "/suites/";
-const path142 = "/components";
-const path143 = "/components/";
-const path144 = "/types";
-const path145 = "/types/";
-const path146 = "/architectures";
-const path147 = "/architectures/";
-const path148 = "/keyFile";
-const path149 = "/trusted";
-const path150 = "/sha256";
-const path151 = "/headers/";
-const path152 = "/format";
-const path153 = "/mode";
-const path154 = "/strip";
-const path155 = "/keep";
-const path156 = "/previous";
-const path157 = "/previous/";
-const path158 = "/owner";
-const path159 = "/maxBytes";
-const path160 = "/maxEntries";
-const path161 = "/command/";
-const path162 = "/fact";
-const path163 = "/equals";
-const path164 = "/atLeast";
-const path165 = "/contains";
-const path166 = "/warning";
-const path167 = "/hint";
-const path168 = "/user";
-const path169 = "/options";
-const path170 = "/exclusive/except";
-const path171 = "/exclusive/except/";
-const path172 = "/keyPath";
-const path173 = "/pair";
-const path174 = "/pair/certificate";
-const path175 = "/pair/key";
-const path176 = "/authority";
-const path177 = "/authority/certificate";
-const path178 = "/authority/key";
-const path179 = "/from";
-const path180 = "/names";
-const path181 = "/names/";
-const path182 = "/usages";
-const path183 = "/usages/";
-const path184 = "/keyType";
-const path185 = "/days";
-const path186 = "/renewDays";
-const path187 = "/keyMode";
-const path188 = "/unless";
-const path189 = "/unless/";
-const path190 = "/runOn/";
-const path191 = "/creates";
-const path192 = "/directory";
-const path193 = "/environment";
-const path194 = "/environment/";
-const path195 = "/mayStop";
-const path196 = "/mayStop/";
-const path197 = "/onInterrupted";
-const path198 = "/image";
-const path199 = "/archive";
-const path200 = "/archive/sha256";
-const path201 = "/archive/id";
-const path202 = "/engine";
-const path203 = "/volumes";
-const path204 = "/volumes/";
-const path205 = "/network";
-const path206 = "/options/";
-const path207 = "/after";
-const path208 = "/after/";
-const path209 = "/stopSeconds";
-const path210 = "/schedule";
-const path211 = "/urls";
-const path212 = "/urls/";
-const path213 = "/metalink";
-const path214 = "/mirrorlist";
-const path215 = "/priority";
-const path216 = "/values";
-const path217 = "/values/";
-const path218 = "/ttl";
-const path219 = "/server";
-const path220 = "/except";
-const path221 = "/except/";
-const path222 = "/encoding";
-const path223 = "/seed";
-const path224 = "/keys";
-const path225 = "/keys/";
-const path226 = "/absentKeys";
-const path227 = "/absentKeys/";
-const path228 = "/lines/";
-const path229 = "/line";
-const path230 = "/match";
-const path231 = "/before";
-const path232 = "/blocks";
-const path233 = "/blocks/";
-const path234 = "/marks";
-const path235 = "/comment";
-const path236 = "/validate";
-const path237 = "/validate/";
-const path238 = "/device";
-const path239 = "/label";
-const path240 = "/ingress";
-const path241 = "/ingress/";
-const path242 = "/protocol";
-const path243 = "/peers";
-const path244 = "/peers/";
-const path245 = "/action";
-const path246 = "/egress";
-const path247 = "/egress/";
-const path248 = "/ingressPolicy";
-const path249 = "/publishedPorts";
-const path250 = "/egressPolicy";
-const path251 = "/undoAfterMs";
-const path252 = "/repository";
-const path253 = "/ref";
-const path254 = "/depth";
-const path255 = "/gid";
-const path256 = "/system";
-const path257 = "/apply";
-const path258 = "/apply/";
-const path259 = "/address";
-const path260 = "/address/";
-const path261 = "/aliases";
-const path262 = "/aliases/";
-const path263 = "/enabled";
-const path264 = "/defrag";
-const path265 = "/domain";
-const path266 = "/soft";
-const path267 = "/soft/";
-const path268 = "/hard";
-const path269 = "/hard/";
-const path270 = "/target";
-const path271 = "/expected";
-const path272 = "/expected/";
-const path273 = "/waitingFor";
-const path274 = "/charset";
-const path275 = "/paths/";
-const path276 = "/every";
-const path277 = "/create";
-const path278 = "/create/mode";
-const path279 = "/create/owner";
-const path280 = "/create/group";
-const path281 = "/runAs";
-const path282 = "/runAs/user";
-const path283 = "/runAs/group";
-const path284 = "/afterwards";
-const path285 = "/afterwards/";
-const path286 = "/characterSet";
-const path287 = "/collation";
-const path288 = "/server/host";
-const path289 = "/server/port";
-const path290 = "/server/optionFile";
-const path291 = "/database";
-const path292 = "/table";
-const path293 = "/privileges";
-const path294 = "/privileges/";
-const path295 = "/socket";
-const path296 = "/replaces";
-const path297 = "/replaces/";
-const path298 = "/only";
-const path299 = "/locale";
-const path300 = "/server/user";
-const path301 = "/server/passwordFile";
-const path302 = "/server/sslMode";
-const path303 = "/server/authority";
-const path304 = "/server/service";
-const path305 = "/privilege";
-const path306 = "/on";
-const path307 = "/role";
-const path308 = "/requirements";
-const path309 = "/python";
-const path310 = "/when";
-const path311 = "/quietWithinMs";
-const path312 = "/restartOn/";
-const path313 = "/reloadOn/";
-const path314 = "/reloadCommand";
-const path315 = "/reloadCommand/";
-const path316 = "/restart";
-const path317 = "/undoFailedRestart";
-const path318 = "/undoFailedRestart/unlessChanged";
-const path319 = "/undoFailedRestart/unlessChanged/";
-const path320 = "/sizeMiB";
-const path321 = "/value";
-const path322 = "/calendar";
-const path323 = "/environmentFile";
-const path324 = "/mutex";
-const path325 = "/mutexWaitMs";
-const path326 = "/zone";
-const path327 = "/dropIn";
-const path328 = "/finding";
-const path329 = "/reason";
-const path330 = "/uid";
-const path331 = "/groups";
-const path332 = "/groups/";
-const path333 = "/home";
-const path334 = "/shell";
-const path335 = "/status";
-const path336 = "/status/";
-const path337 = "/everyMs";
+const path48 = "/preparation/install";
+const path49 = "/preparation/install/writable";
+const path50 = "/preparation/install/writable/";
+const path51 = "/preparation/install/unstarted";
+const path52 = "/preparation/install/unstarted/";
+const path53 = "/preparation/install/units";
+const path54 = "/preparation/install/units/";
+const path55 = "/preparation/install/directories";
+const path56 = "/preparation/install/directories/";
+const path57 = "/preparation/installs";
+const path58 = "/checks";
+const path59 = "/checks/mayStop";
+const path60 = "/checks/mayStop/";
+const path61 = "/checks/noUndo";
+const path62 = "/due";
+const path63 = "/asks";
+const path64 = "/asks/";
+const path65 = "/ask";
+const path66 = "/port";
+const path67 = "/timeoutMs";
+const path68 = "/url";
+const path69 = "/headers";
+const path70 = "/headers/Host";
+const path71 = "/path";
+const path72 = "/as";
+const path73 = "/words";
+const path74 = "/words/";
+const path75 = "/password";
+const path76 = "/argv";
+const path77 = "/argv/";
+const path78 = "/group";
+const path79 = "/reads";
+const path80 = "/ports";
+const path81 = "/ports/";
+const path82 = "/transport";
+const path83 = "/forMs";
+const path84 = "/unit";
+const path85 = "/lines";
+const path86 = "/withinMs";
+const path87 = "/units";
+const path88 = "/units/";
+const path89 = "/command";
+const path90 = "/tty";
+const path91 = "/interactive";
+const path92 = "/interactive/columns";
+const path93 = "/interactive/rows";
+const path94 = "/window";
+const path95 = "/stream";
+const path96 = "/bytes";
+const path97 = "/at";
+const path98 = "/last";
+const path99 = "/size";
+const path100 = "/size/columns";
+const path101 = "/size/rows";
+const path102 = "/worker";
+const path103 = "/start";
+const path104 = "/of";
+const path105 = "/certificate";
+const path106 = "/admitted";
+const path107 = "/signature";
+const path108 = "/schema";
+const path109 = "/formerly";
+const path110 = "/formerly/";
+const path111 = "/undo";
+const path112 = "/resources";
+const path113 = "/resources/";
+const path114 = "/kind";
+const path115 = "/key";
+const path116 = "/params";
+const path117 = "/remove";
+const path118 = "/parallel";
+const path119 = "/onlyIf";
+const path120 = "/onlyIf/";
+const path121 = "/guardWrites";
+const path122 = "/pack";
+const path123 = "/paths";
+const path124 = "/paths/files";
+const path125 = "/paths/files/";
+const path126 = "/paths/trees";
+const path127 = "/paths/trees/";
+const path128 = "/paths/edits";
+const path129 = "/paths/edits/";
+const path130 = "/paths/data";
+const path131 = "/paths/data/";
+const path132 = "/paths/needs";
+const path133 = "/paths/needs/";
+const path134 = "/paths/clears";
+const path135 = "/paths/clears/";
+const path136 = "/source";
+const path137 = "/source/file";
+const path138 = "/source/line";
+const path139 = "/source/column";
+const path140 = "/elsewhere";
+const path141 = "/elsewhere/";
+const path142 = "/prepares";
+const path143 = "/secrets";
+const path144 = "/secrets/";
+const path145 = "/uris";
+const path146 = "/uris/";
+const path147 = "/suites";
+const path148 = "/suites/";
+const path149 = "/components";
+const path150 = "/components/";
+const path151 = "/types";
+const path152 = "/types/";
+const path153 = "/architectures";
+const path154 = "/architectures/";
+const path155 = "/keyFile";
+const path156 = "/trusted";
+const path157 = "/sha256";
+const path158 = "/headers/";
+const path159 = "/format";
+const path160 = "/mode";
+const path161 = "/strip";
+const path162 = "/keep";
+const path163 = "/previous";
+const path164 = "/previous/";
+const path165 = "/owner";
+const path166 = "/maxBytes";
+const path167 = "/maxEntries";
+const path168 = "/command/";
+const path169 = "/fact";
+const path170 = "/equals";
+const path171 = "/atLeast";
+const path172 = "/contains";
+const path173 = "/warning";
+const path174 = "/hint";
+const path175 = "/user";
+const path176 = "/options";
+const path177 = "/exclusive/except";
+const path178 = "/exclusive/except/";
+const path179 = "/keyPath";
+const path180 = "/pair";
+const path181 = "/pair/certificate";
+const path182 = "/pair/key";
+const path183 = "/authority";
+const path184 = "/authority/certificate";
+const path185 = "/authority/key";
+const path186 = "/from";
+const path187 = "/names";
+const path188 = "/names/";
+const path189 = "/usages";
+const path190 = "/usages/";
+const path191 = "/keyType";
+const path192 = "/days";
+const path193 = "/renewDays";
+const path194 = "/keyMode";
+const path195 = "/unless";
+const path196 = "/unless/";
+const path197 = "/runOn/";
+const path198 = "/creates";
+const path199 = "/directory";
+const path200 = "/environment";
+const path201 = "/environment/";
+const path202 = "/mayStop";
+const path203 = "/mayStop/";
+const path204 = "/onInterrupted";
+const path205 = "/image";
+const path206 = "/archive";
+const path207 = "/archive/sha256";
+const path208 = "/archive/id";
+const path209 = "/engine";
+const path210 = "/volumes";
+const path211 = "/volumes/";
+const path212 = "/network";
+const path213 = "/options/";
+const path214 = "/after";
+const path215 = "/after/";
+const path216 = "/stopSeconds";
+const path217 = "/schedule";
+const path218 = "/urls";
+const path219 = "/urls/";
+const path220 = "/metalink";
+const path221 = "/mirrorlist";
+const path222 = "/priority";
+const path223 = "/values";
+const path224 = "/values/";
+const path225 = "/ttl";
+const path226 = "/server";
+const path227 = "/except";
+const path228 = "/except/";
+const path229 = "/encoding";
+const path230 = "/seed";
+const path231 = "/keys";
+const path232 = "/keys/";
+const path233 = "/absentKeys";
+const path234 = "/absentKeys/";
+const path235 = "/lines/";
+const path236 = "/line";
+const path237 = "/match";
+const path238 = "/before";
+const path239 = "/blocks";
+const path240 = "/blocks/";
+const path241 = "/marks";
+const path242 = "/comment";
+const path243 = "/validate";
+const path244 = "/validate/";
+const path245 = "/device";
+const path246 = "/label";
+const path247 = "/ingress";
+const path248 = "/ingress/";
+const path249 = "/protocol";
+const path250 = "/peers";
+const path251 = "/peers/";
+const path252 = "/action";
+const path253 = "/egress";
+const path254 = "/egress/";
+const path255 = "/ingressPolicy";
+const path256 = "/publishedPorts";
+const path257 = "/egressPolicy";
+const path258 = "/undoAfterMs";
+const path259 = "/repository";
+const path260 = "/ref";
+const path261 = "/depth";
+const path262 = "/gid";
+const path263 = "/system";
+const path264 = "/apply";
+const path265 = "/apply/";
+const path266 = "/address";
+const path267 = "/address/";
+const path268 = "/aliases";
+const path269 = "/aliases/";
+const path270 = "/enabled";
+const path271 = "/defrag";
+const path272 = "/domain";
+const path273 = "/soft";
+const path274 = "/soft/";
+const path275 = "/hard";
+const path276 = "/hard/";
+const path277 = "/target";
+const path278 = "/expected";
+const path279 = "/expected/";
+const path280 = "/waitingFor";
+const path281 = "/charset";
+const path282 = "/paths/";
+const path283 = "/every";
+const path284 = "/create";
+const path285 = "/create/mode";
+const path286 = "/create/owner";
+const path287 = "/create/group";
+const path288 = "/runAs";
+const path289 = "/runAs/user";
+const path290 = "/runAs/group";
+const path291 = "/afterwards";
+const path292 = "/afterwards/";
+const path293 = "/characterSet";
+const path294 = "/collation";
+const path295 = "/server/host";
+const path296 = "/server/port";
+const path297 = "/server/optionFile";
+const path298 = "/database";
+const path299 = "/table";
+const path300 = "/privileges";
+const path301 = "/privileges/";
+const path302 = "/socket";
+const path303 = "/replaces";
+const path304 = "/replaces/";
+const path305 = "/only";
+const path306 = "/packages/";
+const path307 = "/locale";
+const path308 = "/server/user";
+const path309 = "/server/passwordFile";
+const path310 = "/server/sslMode";
+const path311 = "/server/authority";
+const path312 = "/server/service";
+const path313 = "/privilege";
+const path314 = "/on";
+const path315 = "/role";
+const path316 = "/requirements";
+const path317 = "/python";
+const path318 = "/when";
+const path319 = "/quietWithinMs";
+const path320 = "/restartOn/";
+const path321 = "/reloadOn/";
+const path322 = "/reloadCommand";
+const path323 = "/reloadCommand/";
+const path324 = "/restart";
+const path325 = "/undoFailedRestart";
+const path326 = "/undoFailedRestart/unlessChanged";
+const path327 = "/undoFailedRestart/unlessChanged/";
+const path328 = "/sizeMiB";
+const path329 = "/value";
+const path330 = "/calendar";
+const path331 = "/environmentFile";
+const path332 = "/mutex";
+const path333 = "/mutexWaitMs";
+const path334 = "/zone";
+const path335 = "/dropIn";
+const path336 = "/finding";
+const path337 = "/reason";
+const path338 = "/uid";
+const path339 = "/groups";
+const path340 = "/groups/";
+const path341 = "/home";
+const path342 = "/shell";
+const path343 = "/status";
+const path344 = "/status/";
+const path345 = "/everyMs";
 
 export const messageTypes = ["welcome","acknowledge","catalog","plan","apply","cancel","question","command","outputRead","type","resize","hangUp","exchange","gather","outputHeld","certificate","packs","addresses","restart","goAway"];
 export const params = { absent: params_absent, alternatives: params_alternatives, aptRepository: params_aptRepository, artifact: params_artifact, assert: params_assert, authorizedKey: params_authorizedKey, certificate: params_certificate, command: params_command, compose: params_compose, container: params_container, cron: params_cron, directory: params_directory, dnfModule: params_dnfModule, dnfRepository: params_dnfRepository, dnsRecord: params_dnsRecord, exclusive: params_exclusive, file: params_file, filesystem: params_filesystem, firewall: params_firewall, git: params_git, group: params_group, guardedFile: params_guardedFile, hostname: params_hostname, hostsEntry: params_hostsEntry, hugepages: params_hugepages, kernelModule: params_kernelModule, limits: params_limits, link: params_link, liveSettings: params_liveSettings, locale: params_locale, logRotate: params_logRotate, mount: params_mount, mysqlDatabase: params_mysqlDatabase, mysqlGrant: params_mysqlGrant, mysqlUser: params_mysqlUser, package: params_package, packageUpdates: params_packageUpdates, postgresDatabase: params_postgresDatabase, postgresExtension: params_postgresExtension, postgresGrant: params_postgresGrant, postgresUser: params_postgresUser, pythonEnv: params_pythonEnv, reboot: params_reboot, selinuxBoolean: params_selinuxBoolean, selinuxFileContext: params_selinuxFileContext, selinuxPort: params_selinuxPort, service: params_service, sudoers: params_sudoers, swap: params_swap, sysctl: params_sysctl, timer: params_timer, timezone: params_timezone, unit: params_unit, unmanaged: params_unmanaged, user: params_user, wait: params_wait };

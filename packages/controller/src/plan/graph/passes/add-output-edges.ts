@@ -1,5 +1,5 @@
 import type { Pass } from '../graph.ts';
-import { referencesIn } from '../references.ts';
+import { referencesIn, sourceOf } from '../references.ts';
 import { addEdges } from './add-edges.ts';
 
 /** Makes a use depend on all instances of each use whose outputs it references. */
@@ -8,7 +8,7 @@ export const addOutputEdges: Pass = (graph, { site }) =>
     graph,
     site.uses.map(({ use, params }) => ({
       use,
-      on: referencesIn(params).map(({ use: other, scope, path }) => (scope === 'job' ? `${other}.${path[0]}` : other)),
+      on: referencesIn(params).map(sourceOf),
       because: 'uses outputs of',
     })),
   );

@@ -10,7 +10,9 @@ export const needs: Gate = {
       const open = openBefore(index, instance);
       return open && { reason: `${titleOf(open.instance)} has not finished yet`, by: open.instance };
     }
-    const { first, count } = missingFor(index, instance);
+    const { use, job } = instance;
+    const after = job === null && index.startingEarly.has(use) ? index.preparing?.neededForFirstStart(use) : undefined;
+    const { first, count } = missingFor(index, after === undefined ? instance : { use, after });
     if (first === undefined) return undefined;
     const reason =
       count === 1

@@ -15,10 +15,18 @@ export const rollout: Gate = {
   holds(instance, index) {
     // Staging causes no downtime.
     if (!instance.disturbs || isUnstaged(instance)) return undefined;
+    if (index.startingTogether.has(instance.use)) return founder(instance, index);
     if (isRepair(instance, index)) return otherRestart(instance, index);
     return tooManyDown(instance, index) ?? earlierMember(instance, index);
   },
 };
+
+/** If the role has an order of its own, the others may need its first member. */
+function founder({ use, instance, parts }: InstanceState, index: RoundIndex): Obstruction | undefined {
+  const first = parts.includes('order') ? index.tallyOf(use)?.leader : undefined;
+  if (first === undefined || first.instance === instance || first.phase === 'ended') return undefined;
+  return { reason: `${first.instance} goes first`, by: first.instance };
+}
 
 /**
  * A repair does not wait for the probes of other repairs, which may need a quorum. If its service still runs, it does
