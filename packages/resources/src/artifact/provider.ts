@@ -197,16 +197,18 @@ async function remove(host: Host, params: ArtifactParams): Promise<void> {
   if (link?.type === 'link' && versions.some(({ name }) => name === link.target))
     await host.removeEntry(linkOf(params));
   for (const { name } of versions) await removeVersion(host, path, name);
-  const partials = (await host.list(path)).filter((name) => name.startsWith(ARTIFACT_PREFIX));
+  await removeIfUnused(host, params);
+}
+
+/** Removes what unfinished downloads have left, and then the directory if it is empty. */
+async function removeIfUnused(host: Host, params: ArtifactParams): Promise<void> {
+  const { path } = params;
+  const partials = (await host.list(path)).flatMap((name) =>
+    name.startsWith(ARTIFACT_PREFIX) ? `${path}/${name}` : [],
+  );
   if (partials.length > 0) {
     await requireRootOwnedPath(host, linkOf(params));
-    await runRemoval(host, path, [
-      'rm',
-      '-rf',
-      '--one-file-system',
-      '--',
-      ...partials.map((name) => `${path}/${name}`),
-    ]);
+    await runRemoval(host, path, ['rm', '-rf', '--one-file-system', '--', ...partials]);
   }
   if ((await host.list(path)).length === 0) await host.removeEntry(path);
 }
@@ -262,9 +264,7 @@ async function restore(host: Host, params: ArtifactParams, { state = {} }: Prior
   if (isNew && !(await mayHoldData(host, params, versions))) {
     await removeVersion(host, params.path, params.version);
   }
-  const isEmpty = (await host.list(params.path)).length === 0;
-  if (state.folder === false && isEmpty && (await host.stat(params.path)) !== undefined)
-    await host.removeEntry(params.path);
+  if (state.folder === false && (await host.stat(params.path)) !== undefined) await removeIfUnused(host, params);
 }
 
 /**
