@@ -130,6 +130,11 @@ test('watches a service only for the remainder of the stability window', () => {
   for (const unknown of [since - 1, 0, '', 'x']) expect(up(unknown)).toBe(1_500);
 });
 
+test('only a oneshot that has finished needs no watch', () => {
+  const exited = (Type: string) => remainingStabilityWindow(new Map(Object.entries({ Type, SubState: 'exited' })), 0);
+  expect([exited('oneshot'), exited('forking')]).toEqual([0, 1_500]);
+});
+
 describe('a deferred restart', () => {
   const pending = [{ action: 'restart', because: 'file:/etc/good.conf' }] as const;
   const later = { name: 'good', enabled: true, running: true, restart: 'later' } as const;

@@ -193,6 +193,8 @@ export async function crashOf(host: Host, key: string, former: string | undefine
 
 /** Returns the rest of the stability window in ms, or the whole window if the service was only reloaded. */
 export function remainingStabilityWindow(unit: UnitProperties | undefined, since: number): number {
+  // A finished oneshot has no process left that could crash.
+  if (unit?.get('Type') === 'oneshot' && unit.get('SubState') === 'exited') return 0;
   const activeSince = Number(unit?.get('ActiveEnterTimestampMonotonic'));
   if (!(activeSince >= since)) return STABILITY_WINDOW;
   return Math.min(STABILITY_WINDOW, Math.max(0, STABILITY_WINDOW - (monotonicNow() - activeSince) / 1000));
