@@ -1,5 +1,8 @@
 import { hash } from 'node:crypto';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import type { RunRow } from '@rolecall/protocol';
+import { connect } from '../../packages/cli/src/client/client.ts';
 import { type Fleet, out, startFleet, until } from './harness/fleet.ts';
 import { failureOf, longTest, outputOf, runIn } from './harness/one-role.ts';
 import { offerPackages, REPOSITORY } from './kinds/tiny-packages.ts';
@@ -36,7 +39,6 @@ const applyStore = (version: number) => apply(`version=${version}`, `sha256=${ha
 
 beforeAll(async () => {
   fleet = await startFleet({ hosts: ['db', 'a', 'b'] });
-  await sh('db', 'echo fail >/root/verdict');
   await onBoth('rm -f /etc/apt/sources.list /etc/apt/sources.list.d/*; apt-get update -qq');
   for (const host of ['a', 'b'].map(fleet.host)) {
     await host.writeFile('/root/mirror.cjs', MIRROR);
@@ -60,9 +62,31 @@ beforeAll(async () => {
 
 afterAll(() => fleet?.remove(), 120_000);
 
-/** Returns what an apply installs while the database fails, and then rolls that back. */
-async function installedEarly(...args: string[]): Promise<string[]> {
-  const output = await failureOf(fleet, ...args);
+async function untilPrepared(count: number): Promise<void> {
+  const { data } = fleet.controller;
+  const token = readFileSync(join(data, 'operator.token'), 'utf8').trim();
+  const client = connect({ by: 'socket', path: join(data, 'control.sock'), token });
+  const running = (): Promise<RunRow[]> => client.call('runs.list', { limit: 1, mode: 'apply', outcome: 'running' });
+  await until('the apply is running', async () => (await running()).length > 0);
+  const [{ run }] = (await running()) as [RunRow];
+  let prepared = 0;
+  for await (const { body } of client.stream('runs.events', { run, after: 0, follow: true })) {
+    if (body.event === 'reported' && body.report.report === 'finished' && body.report.assignment.includes('/prepare/'))
+      prepared++;
+    if (prepared === count) return;
+  }
+}
+
+/** Makes the database fail once that many instances have been prepared, and returns the output of the apply. */
+async function failAfter(count: number, ...args: string[]): Promise<string> {
+  await sh('db', 'rm -f /root/verdict');
+  const failing = untilPrepared(count).then(() => sh('db', 'echo fail >/root/verdict'));
+  return (await Promise.all([failureOf(fleet, ...args), failing]))[0];
+}
+
+/** Returns what such an apply installs, and then rolls that back. */
+async function installedEarly(count: number, ...args: string[]): Promise<string[]> {
+  const output = await failAfter(count, ...args);
   const packages = await installed();
   if (output.includes('prepared, but not applied')) await outputOf(fleet, 'rollback', runIn(output), '-y');
   return packages;
@@ -71,11 +95,10 @@ async function installedEarly(...args: string[]): Promise<string[]> {
 async function applyWithDatabase(...args: string[]): Promise<void> {
   await sh('db', 'echo pass >/root/verdict');
   await outputOf(fleet, ...args);
-  await sh('db', 'echo fail >/root/verdict');
 }
 
 longTest('installs on empty hosts, upgrades libraries, warns after a failure, and can roll it back', async () => {
-  const output = await failureOf(fleet, ...apply('packages=daemon+newer+eager'));
+  const output = await failAfter(6, ...apply('packages=daemon+newer+eager'));
   expect(output).toMatch(/daemon: was prepared, but not applied: installed daemon /);
   expect(await installed()).toEqual(Array(2).fill('daemon=1 eager=1 lib=3 newer=1'));
   expect(await onBoth('systemctl show -P ActiveState daemon eager | xargs')).toEqual(Array(2).fill('inactive active'));
@@ -92,7 +115,7 @@ longTest('a power cut during the installation fails no role, and a boot starts n
     await until('a is connected', async () => (await fleet.cli(['run', 'a', '--', 'true'])).exitCode === 0);
   };
   await sh('a', 'touch /root/slow');
-  const applying = failureOf(fleet, ...apply('packages=daemon+tool'));
+  const applying = failAfter(4, ...apply('packages=daemon+tool'));
   await until('a is unpacking', async () => !(await sh('a', 'ls /root')).includes('slow'));
   await boot();
   const output = await applying;
@@ -104,18 +127,18 @@ longTest('a power cut during the installation fails no role, and a boot starts n
 });
 
 longTest('installs nothing during a freeze, or outside --limit', async () => {
-  expect(await installedEarly(...apply('held=freeze'))).toEqual(['lib=1', 'lib=1']);
-  expect(await installedEarly(...apply(), '--limit', 'db,a')).toEqual(['lib=1 tool=1', 'lib=1']);
+  expect(await installedEarly(0, ...apply('held=freeze'))).toEqual(['lib=1', 'lib=1']);
+  expect(await installedEarly(1, ...apply(), '--limit', 'db,a')).toEqual(['lib=1 tool=1', 'lib=1']);
 });
 
 longTest('installs behind a canary only if the role is new and the host runs nothing else', async () => {
-  expect(await installedEarly(...apply('held=canary'))).toEqual(['lib=1 tool=1', 'lib=1']);
+  expect(await installedEarly(2, ...apply('held=canary'))).toEqual(['lib=1 tool=1', 'lib=1']);
   // The package is in apt's cache by now.
   await sh('b', 'systemctl stop mirror');
-  expect(await installedEarly(...apply('held=canary'))).toEqual(['lib=1 tool=1', 'lib=1 tool=1']);
+  expect(await installedEarly(2, ...apply('held=canary'))).toEqual(['lib=1 tool=1', 'lib=1 tool=1']);
   await applyWithDatabase(...apply('hosts=a'));
   await sh('a', 'apt-get remove -qq tool');
-  expect(await installedEarly(...apply('held=canary'))).toEqual(['lib=1', 'lib=1']);
+  expect(await installedEarly(2, ...apply('held=canary'))).toEqual(['lib=1', 'lib=1']);
   await sh('b', 'systemctl start mirror');
   await applyWithDatabase(...apply('packages='));
 });
@@ -123,25 +146,25 @@ longTest('installs behind a canary only if the role is new and the host runs not
 longTest("installs nothing on a host with the site's data, a service to take over, or a running member", async () => {
   const onlyOnB = ['lib=1', 'lib=1 tool=1'];
   await sh('a', 'mkdir /srv/keeper; touch /srv/keeper/rows');
-  expect(await installedEarly(...apply('also=keeper'))).toEqual(onlyOnB);
+  expect(await installedEarly(2, ...apply('also=keeper'))).toEqual(onlyOnB);
   await fleet.host('a').writeFile('/etc/systemd/system/keeper.service', UNIT);
   await sh('a', 'rm -r /srv/keeper; systemctl start keeper');
-  expect(await installedEarly(...apply('also=keeper'))).toEqual(onlyOnB);
+  expect(await installedEarly(2, ...apply('also=keeper'))).toEqual(onlyOnB);
   await applyWithDatabase(...apply('also=keeper', 'packages='));
-  expect(await installedEarly(...apply('also=keeper'))).toEqual(onlyOnB);
-  expect(await installedEarly(...apply('also=keeper'), '--skip-tags', 'keeper')).toEqual(onlyOnB);
+  expect(await installedEarly(2, ...apply('also=keeper'))).toEqual(onlyOnB);
+  expect(await installedEarly(2, ...apply('also=keeper'), '--skip-tags', 'keeper')).toEqual(onlyOnB);
   await applyWithDatabase(...apply('packages='));
   await sh('a', 'systemctl stop keeper; rm -f /etc/systemd/system/keeper.service; systemctl daemon-reload');
 });
 
 longTest('runs no command early, and leaves a failed download and a restart for the turn', async () => {
   const layered = apply('packages=', 'also=layered', `sha256=${hash('sha256', 'extra')}`);
-  const failed = await failureOf(fleet, ...layered);
+  const failed = await failAfter(1, ...layered);
   expect(failed).toMatch(/layered: was prepared, but not applied: installed eager; .*404/);
   expect(failed).not.toMatch(/^failed layered/m);
   await outputOf(fleet, 'rollback', runIn(failed), '-y');
   await sh('a', `printf extra >${REPOSITORY}/extra; systemctl stop eager; systemctl daemon-reload`);
-  await failureOf(fleet, ...layered);
+  await failAfter(1, ...layered);
   expect(await sh('a', 'ls -d /opt/extra /root/migrated 2>/dev/null || true')).toBe('/opt/extra');
   expect((await installed())[0]).toBe('eager=1 lib=1');
   const invocation = () => sh('a', 'systemctl show -P InvocationID eager');
@@ -153,12 +176,11 @@ longTest('runs no command early, and leaves a failed download and a restart for 
 
 longTest('the next apply completes a failed installation, and starts only the services that should start', async () => {
   await sh('b', 'touch /root/broken');
-  expect(await failureOf(fleet, ...apply('packages=daemon+eager'))).toMatch(/installing daemon failed/);
+  expect(await failAfter(4, ...apply('packages=daemon+eager'))).toMatch(/installing daemon failed/);
   await sh('b', 'rm /root/broken');
   await applyWithDatabase(...apply('packages=daemon+eager'));
   expect(await onBoth('systemctl show -P ActiveState daemon eager | xargs')).toEqual(Array(2).fill('inactive active'));
   expect(await onBoth('find /etc/systemd -name "rolecall-prepared*"')).toEqual(['', '']);
-  await sh('db', 'echo pass >/root/verdict');
 });
 
 longTest('drains a member only after its downloads, and not at all if they fail', async () => {
