@@ -5,28 +5,29 @@ import { applySite, succeed } from '../../test/fleet/harness/commands.ts';
 import { out, until } from '../../test/fleet/harness/fleet.ts';
 import { shopFile, startThreeTier, type ThreeTier, WEB_HOSTS } from '../../test/fleet/harness/three-tier.ts';
 import { commitFiles } from '../../test/fleet/harness/web-services.ts';
-import { startLab } from '../../test/lab/lab.ts';
+import { type LabHost, startLab } from '../../test/lab/lab.ts';
 import { alternating, Comparison, secondsOf } from '../comparison.ts';
 import { optionsOf, positiveInteger } from '../options.ts';
 import { installOnHost } from '../peers/tools.ts';
 import { ANSIBLE_PACKAGES, prepareAnsible } from './ansible.ts';
 
-const USAGE = `npm run bench:three-tier -- [--runs N] [--releases N] [--patched] [--bare]
+const USAGE = `npm run bench:three-tier -- [--runs N] [--releases N] [--unrelated] [--bare]
 
 As root. Sets up examples/three-tier on fresh hosts with Rolecall and with an equivalent Ansible playbook, and deploys
 new releases with each. The tools take turns. All packages are in apt's cache.
   --runs N         first applies of each tool (default 3)
   --releases N     releases after each first apply (default 1)
-  --patched        install the hosts' pending updates first, for both tools
+  --unrelated      start a service that neither tool manages on each host first, and deploy no releases
   --bare           also time a bare apt-get install of the same packages`;
 
 const options = optionsOf(USAGE, {
   runs: { type: 'string', default: '3' },
   releases: { type: 'string', default: '1' },
-  patched: { type: 'boolean', default: false },
+  unrelated: { type: 'boolean', default: false },
   bare: { type: 'boolean', default: false },
 });
-const [runs, releases] = [positiveInteger('--runs', options.runs), positiveInteger('--releases', options.releases)];
+const runs = positiveInteger('--runs', options.runs);
+const releases = options.unrelated ? 0 : positiveInteger('--releases', options.releases);
 
 const WEB = ['git', 'python3-venv', 'libpq5', 'nginx', 'lego', 'socat'];
 const PACKAGES = { 'web-1': WEB, 'web-2': WEB, 'db-1': ['postgresql', 'pgbackrest'] };
@@ -45,6 +46,11 @@ async function measureBareInstall(): Promise<number> {
   }
 }
 
+async function startUnrelatedService(host: LabHost): Promise<void> {
+  await host.writeFile('/etc/systemd/system/monitoring.service', '[Service]\nExecStart=/bin/sleep infinity\n');
+  await out(host, 'systemctl', 'start', 'monitoring');
+}
+
 /** A time only counts if both web hosts then serve the release over HTTPS. */
 async function checkPage({ fleet }: ThreeTier, expected: string): Promise<void> {
   for (const { name, address } of WEB_HOSTS.map(fleet.host)) {
@@ -60,8 +66,7 @@ async function measureTool(tool: 'Rolecall' | 'Ansible'): Promise<void> {
   const directory = mkdtempSync(join(tmpdir(), 'rolecall-bench-'));
   try {
     await fleet.host('db-1').writeFile('/root/root.crt', lab.root);
-    if (options.patched)
-      await Promise.all(Object.keys(PACKAGES).map((name) => installOnHost(fleet.host(name), ['?upgradable'])));
+    if (options.unrelated) await Promise.all(Object.keys(PACKAGES).map(fleet.host).map(startUnrelatedService));
     const deploy = tool === 'Ansible' ? await prepareAnsible(fleet, directory) : () => applySite(fleet, site.path);
     const measure = async (figure: keyof typeof times, page: string): Promise<void> => {
       const seconds = await secondsOf(deploy);
@@ -91,4 +96,4 @@ for (const side of alternating(runs, ['Rolecall', 'bare install', 'Ansible'] as 
 for (const [figure, text] of timings) console.log(`\nRolecall's last ${figure}\n${text}`);
 if (options.bare) times['first apply'].printRatio('Rolecall', 'bare install');
 times['first apply'].printRatio('Rolecall', 'Ansible');
-times.release.printRatio('Ansible', 'Rolecall');
+if (releases > 0) times.release.printRatio('Ansible', 'Rolecall');
