@@ -2,6 +2,9 @@ import { MAX_HEALTH_LISTENERS, MAX_HEALTH_UNITS } from '@rolecall/protocol/limit
 import { PLAIN_ENVIRONMENT } from '../../host/commands/environment.ts';
 import { runProgram } from '../../host/run-program.ts';
 import { type Socket, sockets } from '../../host/sockets.ts';
+import { SYSTEMD_SOCKET } from '../../host/systemd/call.ts';
+import { listUnits } from '../../host/systemd/list-units.ts';
+import { queryUnits } from '../../host/units.ts';
 
 /** Runs a program. It must exit with 0, unless all of its errors match `harmless`. */
 export type Run = (
@@ -39,7 +42,9 @@ export const runnerUntil =
     return { text: stdout.toString(), isCut };
   };
 
-export async function runningServices(run: Run, state: 'running' | 'exited' = 'running'): Promise<readonly string[]> {
+async function listServices(run: Run, state: string): Promise<readonly string[]> {
+  const listed = await listUnits(SYSTEMD_SOCKET, [state], ['*.service']).catch(() => undefined);
+  if (listed !== undefined) return listed.map(({ name }) => name).sort();
   const { text } = await run([
     'systemctl',
     'list-units',
@@ -48,7 +53,11 @@ export async function runningServices(run: Run, state: 'running' | 'exited' = 'r
     '--plain',
     '--no-legend',
   ]);
-  const names = text.split('\n').flatMap((line) => /^\S+/.exec(line)?.[0] ?? []);
+  return text.split('\n').flatMap((line) => /^\S+/.exec(line)?.[0] ?? []);
+}
+
+export async function runningServices(run: Run, state: 'running' | 'exited' = 'running'): Promise<readonly string[]> {
+  const names = await listServices(run, state);
   const services = names.filter((name) => !TRANSIENT.test(name));
   if (services.length > MAX_HEALTH_UNITS) throw new Error(`more than ${MAX_HEALTH_UNITS} services are running`);
   return services;
@@ -61,6 +70,9 @@ export async function readProperties(
   properties: string,
 ): Promise<ReadonlyMap<string, UnitProperty>> {
   if (names.length === 0) return new Map();
+  // systemctl fetches every property of each unit, which takes several times as long.
+  const direct = await queryUnits(names, properties.split(','));
+  if (direct !== undefined) return new Map(names.map((name) => [name, (key) => direct.get(name)?.get(key) ?? '']));
   const { text } = await run(['systemctl', 'show', `--property=${properties}`, '--', ...names]);
   const blocks = text.trim().split('\n\n');
   if (blocks.length !== names.length) throw new Error(`systemctl listed ${blocks.length} of ${names.length} units`);

@@ -16,6 +16,9 @@ const LISTED: Readonly<Record<string, keyof ListedUnit>> = {
   SubState: 'subState',
 };
 
+/** A list of commands: the program, its arguments, and the details of its last run. */
+const COMMANDS = 'a(sasbttttuii)';
+
 /**
  * D-Bus types of the other supported properties: first for all units, then for services
  * (`org.freedesktop.systemd1.Service`).
@@ -24,7 +27,14 @@ const UNIT_PROPERTIES: Readonly<Record<string, Type>> = {
   LoadError: '(ss)',
   UnitFileState: 's',
   FragmentPath: 's',
+  SourcePath: 's',
   DropInPaths: 'as',
+  Names: 'as',
+  PartOf: 'as',
+  Requires: 'as',
+  BindsTo: 'as',
+  TriggeredBy: 'as',
+  StopWhenUnneeded: 'b',
   NeedDaemonReload: 'b',
   InvocationID: 'ay',
   ActiveEnterTimestampMonotonic: 't',
@@ -35,8 +45,13 @@ const SERVICE_PROPERTIES: Readonly<Record<string, Type>> = {
   RemainAfterExit: 'b',
   NRestarts: 'u',
   Result: 's',
+  MainPID: 'u',
+  ControlGroup: 's',
+  ExecMainStartTimestampMonotonic: 't',
+  ExecStop: COMMANDS,
+  ExecStopPost: COMMANDS,
 };
-type Type = 's' | 'b' | 'u' | 't' | 'as' | 'ay' | '(ss)';
+type Type = 's' | 'b' | 'u' | 't' | 'as' | 'ay' | '(ss)' | typeof COMMANDS;
 
 /** Matches errors that only mean that the property doesn't exist. */
 const UNKNOWN = /\.Unknown(Property|Interface)$/;
@@ -107,7 +122,15 @@ const escapeLabel = (name: string): string =>
         .toString('latin1')
         .replace(/^[0-9]|[^A-Za-z0-9]/g, (char) => `_${char.charCodeAt(0).toString(16).padStart(2, '0')}`);
 
-/** Reads a variant and formats it like `systemctl show`. */
+function readProgram(body: Reader): string {
+  body.pad(8);
+  const program = body.text();
+  body.list(4, () => body.text());
+  for (const type of 'bttttuii') type === 't' ? body.uint64() : body.uint32();
+  return program;
+}
+
+/** Reads a variant and formats it like `systemctl show`, except that a command is only its program. */
 function readValue(body: Reader): string {
   const type = body.signature();
   switch (type) {
@@ -123,6 +146,8 @@ function readValue(body: Reader): string {
       return body.list(4, () => body.text()).join(' ');
     case 'ay':
       return body.list(1, () => body.byte().toString(16).padStart(2, '0')).join('');
+    case COMMANDS:
+      return body.list(8, () => readProgram(body)).join(' ');
     case '(ss)': {
       body.pad(8);
       const [name, message] = [body.text(), body.text()];
