@@ -150,6 +150,7 @@ longTest("installs nothing on a host with the site's data, a service to take ove
   await fleet.host('a').writeFile('/etc/systemd/system/keeper.service', UNIT);
   await sh('a', 'rm -r /srv/keeper; systemctl start keeper');
   expect(await installedEarly(2, ...apply('also=keeper'))).toEqual(onlyOnB);
+  expect(await installedEarly(2, ...apply('also=keeper'), '--skip-tags', 'keeper')).toEqual(onlyOnB);
   await applyWithDatabase(...apply('also=keeper', 'packages='));
   expect(await installedEarly(2, ...apply('also=keeper'))).toEqual(onlyOnB);
   expect(await installedEarly(2, ...apply('also=keeper'), '--skip-tags', 'keeper')).toEqual(onlyOnB);

@@ -8,8 +8,6 @@ const indexes = z.array(z.int().min(0)).max(MAX_DOWNLOADS);
 export const EarlyInstall = z.strictObject({
   /** The resources that it may write, as indexes into that catalog. It stops at any other change. */
   writable: indexes,
-  /** The packages whose units must not start before the instance's turn. */
-  unstarted: z.array(name).max(MAX_DOWNLOADS),
   /** The host is not empty if one of these units exists, or one of these directories has contents. */
   units: z.array(name).max(100),
   directories: z.array(name).max(100),

@@ -1,9 +1,9 @@
-/** A name that is missing here only makes a host wait for its turn. */
+/** A missing name only makes a host wait for its turn, but a name too many would hide a user's service. */
 const SYSTEM_SERVICES = [
   'systemd-.*|dbus(-broker)?|polkit|accounts-daemon|sshd?|crond?|anacron|atd|rsyslog|auditd|apparmor',
   'chronyd?|ntp(d|sec)?|NetworkManager|ModemManager|networkd-dispatcher|firewalld|nftables|ufw',
   'unattended-upgrades|packagekit|snapd|fwupd|irqbalance|multipathd|mdmonitor|udisks2|upower|acpid|tuned|haveged',
-  'cloud-.*|qemu-guest-agent|open-vm-tools|vmtoolsd|vgauthd?',
+  'cloud-(init.*|config|final)|qemu-guest-agent|open-vm-tools|vmtoolsd|vgauthd?',
 ];
 
 const PATTERN = new RegExp(`^(${SYSTEM_SERVICES.join('|')})(\\.(service|socket))?$`);

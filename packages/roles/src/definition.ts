@@ -132,9 +132,9 @@ export interface Definition<
    * `{ host, packages, reason }`. Its `unverifiedSettings` are the keys of the `settings` parameter that cannot be read
    * back, which plans name when they change. For other parameters, give a path such as `['nodes', 'db-1', 'key']`.
    *
-   * Two keys speed up a first start, in which none of the role's services exists on any of its hosts. With
+   * Two keys speed up a first deployment, in which everything on all of the role's hosts is new. With
    * `startsTogether: true`, the members start at the same time, without a canary; if the role has an `order`, its first
-   * member still goes first. With `startsWithout: ['backends']`, they do not wait for the roles whose outputs are passed
+   * member still goes first. With `startsWithout: ['proxy']`, they do not wait for the roles whose outputs are passed
    * only under those keys of the parameters, at any depth.
    */
   readonly decide?: (

@@ -36,7 +36,7 @@ async function unitsOf(host: Host, packages: readonly string[]): Promise<string[
 
 /** Keeps the units of those packages that are installed from starting at the next boot. */
 export async function blockUnits(host: Host, instance: string, packages: readonly string[]): Promise<void> {
-  const units = packages.length === 0 ? [] : await unitsOf(host, packages);
+  const units = await unitsOf(host, packages);
   if (units.length === 0) return;
   const write = (path: string, text: string) =>
     host.writeFile(path, { content: new TextEncoder().encode(text), ...ROOT, mode: 0o644 });

@@ -1,4 +1,5 @@
-import type { Sha256 } from '@rolecall/protocol';
+import type { AssignmentId, Sha256 } from '@rolecall/protocol';
+import { partsOfAssignment } from '@rolecall/protocol/id-parts';
 import type { ActiveWork } from '../../state/work.ts';
 import { fetchWithRetries } from '../catalog/fetch-with-retries.ts';
 import { type BoundResource, idOf } from '../engine/bound.ts';
@@ -21,16 +22,16 @@ export async function prepareStaging(task: Task, { beyond }: ActiveWork, parts: 
   parts.journal.append({ is: 'prepared', assignment: task.work, formerly: [], work });
 }
 
-/** Makes a staged write trigger the services and commands that watch it, which only the upcoming catalog declares. */
+/** Makes an early write trigger the services and commands that watch it, which only the upcoming catalog declares. */
 export async function withUpcomingWatchers(
   staged: readonly BoundResource[],
   task: Task,
   parts: WorkDeps,
 ): Promise<readonly BoundResource[]> {
   const { prepares } = task.catalog;
-  if (prepares === undefined) return staged;
+  if (prepares === undefined || partsOfAssignment(task.work as AssignmentId).stage !== 'prepare') return staged;
   const own = new Set(staged.map(idOf));
-  const later = (await bindUpcoming(task, prepares, parts)).bound.filter((bound) => !own.has(idOf(bound)));
+  const later = (await bindForReading(task, prepares, parts)).bound.filter((bound) => !own.has(idOf(bound)));
   const listeners = listenersOf(later);
   return staged.map((bound) => ({
     ...bound,
@@ -79,7 +80,7 @@ async function recordPresent(
 }
 
 /** The upcoming catalog's resources are only read, so they need no secrets. */
-async function bindUpcoming({ work }: Task, hash: Sha256, { catalogs, binding: by }: WorkDeps) {
+async function bindForReading({ work }: Task, hash: Sha256, { catalogs, binding: by }: WorkDeps) {
   const catalog = await fetchWithRetries(() => catalogs.get(hash));
   await by.packs?.loadAdmitted(catalog.resources);
   const bound = catalog.resources.flatMap((resource, index) => {
@@ -91,6 +92,6 @@ async function bindUpcoming({ work }: Task, hash: Sha256, { catalogs, binding: b
 
 /** Returns the upcoming catalog's resources that are new to the instance. */
 async function upcomingResources(task: Task, hash: Sha256, parts: WorkDeps): Promise<readonly BoundResource[]> {
-  const { catalog, bound } = await bindUpcoming(task, hash, parts);
+  const { catalog, bound } = await bindForReading(task, hash, parts);
   return pastOf({ ...task, catalog, hash }, parts).newAmong(bound);
 }

@@ -37,8 +37,8 @@ test("starts with the role's stage, and stops at a resource that only the stage 
   expect(keysOf(earlyResources([a, b], [a, conf], changes))).toBe('a');
 });
 
-test('blocks the units of a package with `start: false`, and of its new dependencies', () => {
-  const quiet = resource('package', 'b', { start: false });
-  expect(earlyResources([a, quiet], [], [planned(a), installs(b, 'install')]).unstarted).toEqual(['b', 'lib']);
-  expect(earlyResources([a, quiet], [], [planned(a), installs(b, 'upgrade')]).unstarted).toEqual(['b']);
+test('allows a transaction that is not known yet, unless it may replace a package', () => {
+  const changes = [withTransaction(planned(a), { steps: [], unknown: 'a repository is new' })];
+  expect(keysOf(earlyResources([a], [], changes))).toBe('a');
+  expect(keysOf(earlyResources([resource('package', 'a', { replaces: ['b'] })], [], changes))).toBe('');
 });

@@ -6,7 +6,7 @@ import type { EarlyInstall } from '@rolecall/protocol/preparation';
 type Named = Pick<CatalogResource, 'kind' | 'key'>;
 
 /** The resources that an instance can apply ahead of its turn. */
-export interface EarlyResources extends Pick<EarlyInstall, 'writable' | 'unstarted'> {
+export interface EarlyResources extends Pick<EarlyInstall, 'writable'> {
   readonly resources: readonly CatalogResource[];
 }
 
@@ -16,13 +16,15 @@ const SOFTWARE_KINDS = new Set([
 ]);
 
 const idOf = ({ kind, key }: Named): string => resourceId(kind, key);
-const stepsOf = (change: Change) => transactionsOf(change).flatMap(({ steps }) => steps);
 
 /** Whatever already exists on the host may be in use, so only libraries are upgraded and nothing is replaced. */
-const onlyAddsSoftware = (change: Change): boolean =>
+const onlyAddsSoftware = (change: Change, { params }: CatalogResource): boolean =>
   SOFTWARE_KINDS.has(change.kind) &&
   (change.action === 'create' || onlyMarksManual(change)) &&
-  stepsOf(change).every(({ action }) => action === 'install' || action === 'upgrade');
+  transactionsOf(change).every(
+    ({ steps, unknown }) =>
+      !(unknown && params.replaces) && steps.every(({ action }) => action === 'install' || action === 'upgrade'),
+  );
 
 /** Selects a role's `stage` and its resources up to the last package, but stops at a change that does more than add software. */
 export function earlyResources(
@@ -37,7 +39,8 @@ export function earlyResources(
   for (const id of new Set([...staged, ...declared.keys()])) {
     const [resource, change] = [declared.get(id), planned.get(id)];
     // A condition may depend on another role, and a resource that is only staged has no plan.
-    if (resource === undefined || resource.onlyIf !== undefined || (change && !onlyAddsSoftware(change))) break;
+    if (resource === undefined || resource.onlyIf !== undefined || (change && !onlyAddsSoftware(change, resource)))
+      break;
     allowed.push({ resource, change });
   }
   const last = allowed.findLastIndex(({ change }) => change && (change.kind === 'package' || staged.has(idOf(change))));
@@ -45,10 +48,5 @@ export function earlyResources(
   return {
     resources: chosen.map(({ resource: { parallel: _, ...resource } }) => resource),
     writable: chosen.flatMap(({ change }, index) => (change === undefined ? [] : index)),
-    unstarted: chosen.flatMap(({ resource, change }) =>
-      resource.params.start === false && change?.action === 'create'
-        ? [...new Set([change.key, ...stepsOf(change).flatMap(({ name, from }) => (from === null ? name : []))])]
-        : [],
-    ),
   };
 }

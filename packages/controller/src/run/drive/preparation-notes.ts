@@ -32,8 +32,8 @@ export function drainNotes(node: InstanceState): RunEventOf<'noted'>[] {
 
 function unusedWorkOf(node: InstanceState): string {
   const { installed = [], fault } = node.preparation ?? {};
-  if (hasBegunChange(node) || !node.wrote) return '';
-  const work = [installed.length > 0 && `installed ${installed.join(', ')}`, fault?.message];
+  if (hasBegunChange(node) || !node.wrote || node.preparation === undefined) return '';
+  const work = [installed.length > 0 ? `installed ${installed.join(', ')}` : 'wrote some files', fault?.message];
   return shortened(work.filter(Boolean).join('; '));
 }
 

@@ -121,20 +121,20 @@ export class Preparations implements PreparationFacts {
   }
 
   async #earlyInstall(node: InstanceState, { installs }: PrepareMove) {
-    const { services, log } = this.#options;
+    const { services } = this.#options;
     const { host, catalog, planned } = node;
     if (installs === 'never' || catalog === null) return undefined;
     if ((services.hub.revisionOf(host) ?? 0) < REVISION_OF_EARLY_INSTALLS) return undefined;
-    const signs = await signsOfUse(services, host, log.state.instances.onHost(host));
+    const signs = await signsOfUse(this.#options, host);
     if (signs === undefined) return undefined;
     const staging = isUnstaged(node) ? await this.#work.of(node, 'stage') : null;
-    const { resources, ...limits } = earlyResources(
+    const { resources, writable } = earlyResources(
       await resourcesIn(services.blobs, catalog),
       staging === null ? [] : await resourcesIn(services.blobs, staging.catalog),
       planned?.changes ?? [],
     );
     // Lists that are too long for a message rule it out.
-    const { data: install } = EarlyInstall.safeParse({ ...limits, ...signs, mustBeIdle: installs === 'if idle' });
+    const { data: install } = EarlyInstall.safeParse({ writable, ...signs, mustBeIdle: installs === 'if idle' });
     return install && resources.length > 0 ? { resources, install } : undefined;
   }
 }

@@ -36,6 +36,11 @@ describe('with `startsTogether`', () => {
 
   test.each([
     ['a member takes over a service', cluster({}, 'update')],
+    ['the run is limited to some hosts', [{ ...CREATED, limit: 'a,b,c' } as RunEvent, ...cluster()]],
+    [
+      'a host has an applied role',
+      [...cluster(), graph(node('db@c', { applied: 'b'.repeat(64) as never })), ended('db@c')],
+    ],
     ['they join a cluster that has formed', cluster({ formed: true })],
   ])('they keep their order if %s', (_, events) => {
     expect(movesOf(events)).toEqual(['app@a assign']);

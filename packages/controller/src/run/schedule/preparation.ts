@@ -2,7 +2,7 @@ import type { Change } from '@rolecall/protocol';
 import { isPackageKind, onlyMarksManual } from '@rolecall/protocol/package-transaction';
 import { barrierId } from '../../plan/graph/graph.ts';
 import { changesFoundations, hasDownloads, isUnobtainable } from '../state/downloads.ts';
-import { isFirstStart } from '../state/first-start.ts';
+import { coversSite, isFirstStart } from '../state/first-start.ts';
 import type { InstanceState } from '../state/instance-state.ts';
 import { isUnstaged, isUp } from '../state/instance-status.ts';
 import { drainsItself } from '../state/interruptions.ts';
@@ -72,7 +72,7 @@ function installsOf(node: InstanceState, index: RoundIndex): Installs {
   const mayPass = ({ use }: InstanceState): boolean =>
     index.tallyOf(use)?.count('existing') === 0 && index.run.rollouts.get(use)?.gateAt === null;
   if (heldBack.length === 0) return 'if empty';
-  return heldBack.every(mayPass) ? 'if idle' : 'never';
+  return coversSite(index.run) && heldBack.every(mayPass) ? 'if idle' : 'never';
 }
 
 /** Whether the instance is about to take a member out of service. Its early downloads may have been deleted since. */

@@ -1753,13 +1753,13 @@ const _errs177 = errors;
 if(true){
 if(isTable(data68)){
 let missing13;
-if((((((data68.writable === undefined) && (missing13 = "writable")) || ((data68.unstarted === undefined) && (missing13 = "unstarted"))) || ((data68.units === undefined) && (missing13 = "units"))) || ((data68.directories === undefined) && (missing13 = "directories"))) || ((data68.mustBeIdle === undefined) && (missing13 = "mustBeIdle"))){
+if(((((data68.writable === undefined) && (missing13 = "writable")) || ((data68.units === undefined) && (missing13 = "units"))) || ((data68.directories === undefined) && (missing13 = "directories"))) || ((data68.mustBeIdle === undefined) && (missing13 = "mustBeIdle"))){
 return refuse(validate20, instancePath+path48, lacking(missing13));
 }
 else {
 const _errs179 = errors;
 for(const key13 in data68){
-if(!(((((key13 === "writable") || (key13 === "unstarted")) || (key13 === "units")) || (key13 === "directories")) || (key13 === "mustBeIdle"))){
+if(!((((key13 === "writable") || (key13 === "units")) || (key13 === "directories")) || (key13 === "mustBeIdle"))){
 return refuse(validate20, instancePath+path48, 0);
 break;
 }
@@ -1811,13 +1811,13 @@ else {
 var valid34 = true;
 }
 if(valid34){
-if(data68.unstarted !== undefined){
-let data71 = data68.unstarted;
+if(data68.units !== undefined){
+let data71 = data68.units;
 const _errs184 = errors;
 if(true){
 if(isArray(data71)){
-if(data71.length > 1500){
-return refuse(validate20, instancePath+path51, 36);
+if(data71.length > 100){
+return refuse(validate20, instancePath+path51, 37);
 }
 else {
 var valid36 = true;
@@ -1852,8 +1852,8 @@ else {
 var valid34 = true;
 }
 if(valid34){
-if(data68.units !== undefined){
-let data73 = data68.units;
+if(data68.directories !== undefined){
+let data73 = data68.directories;
 const _errs188 = errors;
 if(true){
 if(isArray(data73)){
@@ -1893,57 +1893,15 @@ else {
 var valid34 = true;
 }
 if(valid34){
-if(data68.directories !== undefined){
-let data75 = data68.directories;
+if(data68.mustBeIdle !== undefined){
 const _errs192 = errors;
-if(true){
-if(isArray(data75)){
-if(data75.length > 100){
-return refuse(validate20, instancePath+path55, 37);
-}
-else {
-var valid38 = true;
-const len14 = data75.length;
-for(let i14=0; i14<len14; i14++){
-let data76 = data75[i14];
-const _errs194 = errors;
-if(true){
-if(isString(data76)){
-if(isLonger(data76, 250)){
-return refuse(validate20, instancePath+path56 + i14, 31);
-}
-}
-else {
-return refuse(validate20, instancePath+path56 + i14, 1);
-}
-}
-var valid38 = _errs194 === errors;
-if(!valid38){
-break;
-}
-}
-}
-}
-else {
-return refuse(validate20, instancePath+path55, 14);
-}
+if(typeof data68.mustBeIdle !== "boolean"){
+return refuse(validate20, instancePath+"/preparation/install/mustBeIdle", 28);
 }
 var valid34 = _errs192 === errors;
 }
 else {
 var valid34 = true;
-}
-if(valid34){
-if(data68.mustBeIdle !== undefined){
-const _errs196 = errors;
-if(typeof data68.mustBeIdle !== "boolean"){
-return refuse(validate20, instancePath+"/preparation/install/mustBeIdle", 28);
-}
-var valid34 = _errs196 === errors;
-}
-else {
-var valid34 = true;
-}
 }
 }
 }
@@ -1962,19 +1920,19 @@ var valid30 = true;
 }
 if(valid30){
 if(data61.installs !== undefined){
-let data78 = data61.installs;
-const _errs198 = errors;
+let data76 = data61.installs;
+const _errs194 = errors;
 if(true){
-if(isArray(data78)){
-if(data78.length > 16){
-return refuse(validate20, instancePath+path57, 38);
+if(isArray(data76)){
+if(data76.length > 16){
+return refuse(validate20, instancePath+path55, 38);
 }
 }
 else {
-return refuse(validate20, instancePath+path57, 14);
+return refuse(validate20, instancePath+path55, 14);
 }
 }
-var valid30 = _errs198 === errors;
+var valid30 = _errs194 === errors;
 }
 else {
 var valid30 = true;
@@ -1996,103 +1954,103 @@ var valid27 = true;
 }
 if(valid27){
 if(data.packages !== undefined){
-let data79 = data.packages;
-const _errs200 = errors;
+let data77 = data.packages;
+const _errs196 = errors;
 if(true){
-if(isTable(data79)){
+if(isTable(data77)){
 let missing14;
-if((data79.declared === undefined) && (missing14 = "declared")){
+if((data77.declared === undefined) && (missing14 = "declared")){
 return refuse(validate20, instancePath+path29, lacking(missing14));
 }
 else {
-const _errs202 = errors;
-for(const key14 in data79){
+const _errs198 = errors;
+for(const key14 in data77){
 if(!((((key14 === "declared") || (key14 === "planned")) || (key14 === "exact")) || (key14 === "unknownFrom"))){
 return refuse(validate20, instancePath+path29, 0);
 break;
 }
 }
-if(_errs202 === errors){
-if(data79.declared !== undefined){
-let data80 = data79.declared;
-const _errs203 = errors;
+if(_errs198 === errors){
+if(data77.declared !== undefined){
+let data78 = data77.declared;
+const _errs199 = errors;
 if(true){
-if(isArray(data80)){
-if(data80.length > 1000){
+if(isArray(data78)){
+if(data78.length > 1000){
 return refuse(validate20, instancePath+path30, 30);
 }
 else {
-var valid40 = true;
-const len15 = data80.length;
-for(let i15=0; i15<len15; i15++){
-let data81 = data80[i15];
-const _errs205 = errors;
+var valid39 = true;
+const len14 = data78.length;
+for(let i14=0; i14<len14; i14++){
+let data79 = data78[i14];
+const _errs201 = errors;
 if(true){
-if(isTable(data81)){
+if(isTable(data79)){
 let missing15;
-if((data81.name === undefined) && (missing15 = "name")){
-return refuse(validate20, instancePath+path31 + i15, lacking(missing15));
+if((data79.name === undefined) && (missing15 = "name")){
+return refuse(validate20, instancePath+path31 + i14, lacking(missing15));
 }
 else {
-const _errs207 = errors;
-for(const key15 in data81){
+const _errs203 = errors;
+for(const key15 in data79){
 if(!(((key15 === "name") || (key15 === "version")) || (key15 === "absent"))){
-return refuse(validate20, instancePath+path31 + i15, 0);
+return refuse(validate20, instancePath+path31 + i14, 0);
 break;
 }
 }
-if(_errs207 === errors){
-if(data81.name !== undefined){
-let data82 = data81.name;
+if(_errs203 === errors){
+if(data79.name !== undefined){
+let data80 = data79.name;
+const _errs204 = errors;
+if(true){
+if(isString(data80)){
+if(isLonger(data80, 250)){
+return refuse(validate20, instancePath+path31 + i14+path22, 31);
+}
+}
+else {
+return refuse(validate20, instancePath+path31 + i14+path22, 1);
+}
+}
+var valid40 = _errs204 === errors;
+}
+else {
+var valid40 = true;
+}
+if(valid40){
+if(data79.version !== undefined){
+let data81 = data79.version;
+const _errs206 = errors;
+if(true){
+if(isString(data81)){
+if(isLonger(data81, 200)){
+return refuse(validate20, instancePath+path31 + i14+path23, 25);
+}
+}
+else {
+return refuse(validate20, instancePath+path31 + i14+path23, 1);
+}
+}
+var valid40 = _errs206 === errors;
+}
+else {
+var valid40 = true;
+}
+if(valid40){
+if(data79.absent !== undefined){
+let data82 = data79.absent;
 const _errs208 = errors;
-if(true){
-if(isString(data82)){
-if(isLonger(data82, 250)){
-return refuse(validate20, instancePath+path31 + i15+path22, 31);
+if(typeof data82 !== "boolean"){
+return refuse(validate20, instancePath+path31 + i14+path32, 28);
 }
+if(true !== data82){
+return refuse(validate20, instancePath+path31 + i14+path32, 2);
 }
-else {
-return refuse(validate20, instancePath+path31 + i15+path22, 1);
-}
-}
-var valid41 = _errs208 === errors;
+var valid40 = _errs208 === errors;
 }
 else {
-var valid41 = true;
-}
-if(valid41){
-if(data81.version !== undefined){
-let data83 = data81.version;
-const _errs210 = errors;
-if(true){
-if(isString(data83)){
-if(isLonger(data83, 200)){
-return refuse(validate20, instancePath+path31 + i15+path23, 25);
-}
-}
-else {
-return refuse(validate20, instancePath+path31 + i15+path23, 1);
-}
-}
-var valid41 = _errs210 === errors;
-}
-else {
-var valid41 = true;
-}
-if(valid41){
-if(data81.absent !== undefined){
-let data84 = data81.absent;
-const _errs212 = errors;
-if(typeof data84 !== "boolean"){
-return refuse(validate20, instancePath+path31 + i15+path32, 28);
-}
-if(true !== data84){
-return refuse(validate20, instancePath+path31 + i15+path32, 2);
-}
-var valid41 = _errs212 === errors;
-}
-else {
-var valid41 = true;
+var valid40 = true;
 }
 }
 }
@@ -2100,11 +2058,11 @@ var valid41 = true;
 }
 }
 else {
-return refuse(validate20, instancePath+path31 + i15, 18);
+return refuse(validate20, instancePath+path31 + i14, 18);
 }
 }
-var valid40 = _errs205 === errors;
-if(!valid40){
+var valid39 = _errs201 === errors;
+if(!valid39){
 break;
 }
 }
@@ -2114,38 +2072,38 @@ else {
 return refuse(validate20, instancePath+path30, 14);
 }
 }
-var valid39 = _errs203 === errors;
+var valid38 = _errs199 === errors;
 }
 else {
-var valid39 = true;
+var valid38 = true;
 }
-if(valid39){
-if(data79.planned !== undefined){
-let data85 = data79.planned;
-const _errs214 = errors;
+if(valid38){
+if(data77.planned !== undefined){
+let data83 = data77.planned;
+const _errs210 = errors;
 if(true){
-if(isArray(data85)){
-if(data85.length > 2500){
+if(isArray(data83)){
+if(data83.length > 2500){
 return refuse(validate20, instancePath+path33, 32);
 }
 else {
-var valid42 = true;
-const len16 = data85.length;
-for(let i16=0; i16<len16; i16++){
-let data86 = data85[i16];
-const _errs216 = errors;
+var valid41 = true;
+const len15 = data83.length;
+for(let i15=0; i15<len15; i15++){
+let data84 = data83[i15];
+const _errs212 = errors;
 if(true){
-if(isString(data86)){
-if(isLonger(data86, 500)){
-return refuse(validate20, instancePath+path34 + i16, 33);
+if(isString(data84)){
+if(isLonger(data84, 500)){
+return refuse(validate20, instancePath+path34 + i15, 33);
 }
 }
 else {
-return refuse(validate20, instancePath+path34 + i16, 1);
+return refuse(validate20, instancePath+path34 + i15, 1);
 }
 }
-var valid42 = _errs216 === errors;
-if(!valid42){
+var valid41 = _errs212 === errors;
+if(!valid41){
 break;
 }
 }
@@ -2155,49 +2113,49 @@ else {
 return refuse(validate20, instancePath+path33, 14);
 }
 }
-var valid39 = _errs214 === errors;
+var valid38 = _errs210 === errors;
 }
 else {
-var valid39 = true;
+var valid38 = true;
 }
-if(valid39){
-if(data79.exact !== undefined){
-let data87 = data79.exact;
-const _errs218 = errors;
-if(typeof data87 !== "boolean"){
+if(valid38){
+if(data77.exact !== undefined){
+let data85 = data77.exact;
+const _errs214 = errors;
+if(typeof data85 !== "boolean"){
 return refuse(validate20, instancePath+path35, 28);
 }
-if(true !== data87){
+if(true !== data85){
 return refuse(validate20, instancePath+path35, 2);
 }
-var valid39 = _errs218 === errors;
+var valid38 = _errs214 === errors;
 }
 else {
-var valid39 = true;
+var valid38 = true;
 }
-if(valid39){
-if(data79.unknownFrom !== undefined){
-let data88 = data79.unknownFrom;
-const _errs220 = errors;
-if(!(isInteger(data88))){
+if(valid38){
+if(data77.unknownFrom !== undefined){
+let data86 = data77.unknownFrom;
+const _errs216 = errors;
+if(!(isInteger(data86))){
 return refuse(validate20, instancePath+path36, 3);
 }
-if(errors === _errs220){
-if(isNumber(data88)){
-if(data88 > 9007199254740991 || isNaN(data88)){
+if(errors === _errs216){
+if(isNumber(data86)){
+if(data86 > 9007199254740991 || isNaN(data86)){
 return refuse(validate20, instancePath+path36, 4);
 }
 else {
-if(data88 < 0 || isNaN(data88)){
+if(data86 < 0 || isNaN(data86)){
 return refuse(validate20, instancePath+path36, 7);
 }
 }
 }
 }
-var valid39 = _errs220 === errors;
+var valid38 = _errs216 === errors;
 }
 else {
-var valid39 = true;
+var valid38 = true;
 }
 }
 }
@@ -2209,37 +2167,78 @@ else {
 return refuse(validate20, instancePath+path29, 18);
 }
 }
-var valid27 = _errs200 === errors;
+var valid27 = _errs196 === errors;
 }
 else {
 var valid27 = true;
 }
 if(valid27){
 if(data.exclusive !== undefined){
-let data89 = data.exclusive;
-const _errs222 = errors;
+let data87 = data.exclusive;
+const _errs218 = errors;
 if(true){
-if(isTable(data89)){
+if(isTable(data87)){
 let missing16;
-if(((data89.catalogs === undefined) && (missing16 = "catalogs")) || ((data89.removable === undefined) && (missing16 = "removable"))){
+if(((data87.catalogs === undefined) && (missing16 = "catalogs")) || ((data87.removable === undefined) && (missing16 = "removable"))){
 return refuse(validate20, instancePath+path37, lacking(missing16));
 }
 else {
-const _errs224 = errors;
-for(const key16 in data89){
+const _errs220 = errors;
+for(const key16 in data87){
 if(!((key16 === "catalogs") || (key16 === "removable"))){
 return refuse(validate20, instancePath+path37, 0);
 break;
 }
 }
-if(_errs224 === errors){
-if(data89.catalogs !== undefined){
-let data90 = data89.catalogs;
+if(_errs220 === errors){
+if(data87.catalogs !== undefined){
+let data88 = data87.catalogs;
+const _errs221 = errors;
+if(true){
+if(isArray(data88)){
+if(data88.length > 1000){
+return refuse(validate20, instancePath+path38, 30);
+}
+else {
+var valid43 = true;
+const len16 = data88.length;
+for(let i16=0; i16<len16; i16++){
+let data89 = data88[i16];
+const _errs223 = errors;
+if(true){
+if(isString(data89)){
+if(!pattern5.test(data89)){
+return refuse(validate20, instancePath+path39 + i16, 8);
+}
+}
+else {
+return refuse(validate20, instancePath+path39 + i16, 1);
+}
+}
+var valid43 = _errs223 === errors;
+if(!valid43){
+break;
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+path38, 14);
+}
+}
+var valid42 = _errs221 === errors;
+}
+else {
+var valid42 = true;
+}
+if(valid42){
+if(data87.removable !== undefined){
+let data90 = data87.removable;
 const _errs225 = errors;
 if(true){
 if(isArray(data90)){
 if(data90.length > 1000){
-return refuse(validate20, instancePath+path38, 30);
+return refuse(validate20, instancePath+path40, 30);
 }
 else {
 var valid44 = true;
@@ -2249,12 +2248,12 @@ let data91 = data90[i17];
 const _errs227 = errors;
 if(true){
 if(isString(data91)){
-if(!pattern5.test(data91)){
-return refuse(validate20, instancePath+path39 + i17, 8);
+if(isLonger(data91, 4096)){
+return refuse(validate20, instancePath+path41 + i17, 34);
 }
 }
 else {
-return refuse(validate20, instancePath+path39 + i17, 1);
+return refuse(validate20, instancePath+path41 + i17, 1);
 }
 }
 var valid44 = _errs227 === errors;
@@ -2265,54 +2264,13 @@ break;
 }
 }
 else {
-return refuse(validate20, instancePath+path38, 14);
-}
-}
-var valid43 = _errs225 === errors;
-}
-else {
-var valid43 = true;
-}
-if(valid43){
-if(data89.removable !== undefined){
-let data92 = data89.removable;
-const _errs229 = errors;
-if(true){
-if(isArray(data92)){
-if(data92.length > 1000){
-return refuse(validate20, instancePath+path40, 30);
-}
-else {
-var valid45 = true;
-const len18 = data92.length;
-for(let i18=0; i18<len18; i18++){
-let data93 = data92[i18];
-const _errs231 = errors;
-if(true){
-if(isString(data93)){
-if(isLonger(data93, 4096)){
-return refuse(validate20, instancePath+path41 + i18, 34);
-}
-}
-else {
-return refuse(validate20, instancePath+path41 + i18, 1);
-}
-}
-var valid45 = _errs231 === errors;
-if(!valid45){
-break;
-}
-}
-}
-}
-else {
 return refuse(validate20, instancePath+path40, 14);
 }
 }
-var valid43 = _errs229 === errors;
+var valid42 = _errs225 === errors;
 }
 else {
-var valid43 = true;
+var valid42 = true;
 }
 }
 }
@@ -2322,202 +2280,202 @@ else {
 return refuse(validate20, instancePath+path37, 18);
 }
 }
-var valid27 = _errs222 === errors;
+var valid27 = _errs218 === errors;
 }
 else {
 var valid27 = true;
 }
 if(valid27){
 if(data.checks !== undefined){
-let data94 = data.checks;
-const _errs233 = errors;
+let data92 = data.checks;
+const _errs229 = errors;
 if(true){
-if(isTable(data94)){
+if(isTable(data92)){
 let missing17;
-if((data94.mayStop === undefined) && (missing17 = "mayStop")){
-return refuse(validate20, instancePath+path58, lacking(missing17));
+if((data92.mayStop === undefined) && (missing17 = "mayStop")){
+return refuse(validate20, instancePath+path56, lacking(missing17));
 }
 else {
-const _errs235 = errors;
-for(const key17 in data94){
+const _errs231 = errors;
+for(const key17 in data92){
 if(!((key17 === "mayStop") || (key17 === "noUndo"))){
-return refuse(validate20, instancePath+path58, 0);
+return refuse(validate20, instancePath+path56, 0);
 break;
 }
 }
-if(_errs235 === errors){
-if(data94.mayStop !== undefined){
-let data95 = data94.mayStop;
+if(_errs231 === errors){
+if(data92.mayStop !== undefined){
+let data93 = data92.mayStop;
+const _errs232 = errors;
+if(true){
+if(isArray(data93)){
+if(data93.length > 1024){
+return refuse(validate20, instancePath+path57, 39);
+}
+else {
+var valid46 = true;
+const len18 = data93.length;
+for(let i18=0; i18<len18; i18++){
+let data94 = data93[i18];
+const _errs234 = errors;
+if(true){
+if(isString(data94)){
+if(isLonger(data94, 300)){
+return refuse(validate20, instancePath+path58 + i18, 13);
+}
+}
+else {
+return refuse(validate20, instancePath+path58 + i18, 1);
+}
+}
+var valid46 = _errs234 === errors;
+if(!valid46){
+break;
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+path57, 14);
+}
+}
+var valid45 = _errs232 === errors;
+}
+else {
+var valid45 = true;
+}
+if(valid45){
+if(data92.noUndo !== undefined){
+let data95 = data92.noUndo;
 const _errs236 = errors;
 if(true){
-if(isArray(data95)){
-if(data95.length > 1024){
-return refuse(validate20, instancePath+path59, 39);
-}
-else {
-var valid47 = true;
-const len19 = data95.length;
-for(let i19=0; i19<len19; i19++){
-let data96 = data95[i19];
-const _errs238 = errors;
-if(true){
-if(isString(data96)){
-if(isLonger(data96, 300)){
-return refuse(validate20, instancePath+path60 + i19, 13);
+if(isString(data95)){
+if(isLonger(data95, 1024)){
+return refuse(validate20, instancePath+path59, 40);
 }
 }
 else {
-return refuse(validate20, instancePath+path60 + i19, 1);
+return refuse(validate20, instancePath+path59, 1);
 }
 }
-var valid47 = _errs238 === errors;
-if(!valid47){
-break;
-}
-}
-}
+var valid45 = _errs236 === errors;
 }
 else {
-return refuse(validate20, instancePath+path59, 14);
-}
-}
-var valid46 = _errs236 === errors;
-}
-else {
-var valid46 = true;
-}
-if(valid46){
-if(data94.noUndo !== undefined){
-let data97 = data94.noUndo;
-const _errs240 = errors;
-if(true){
-if(isString(data97)){
-if(isLonger(data97, 1024)){
-return refuse(validate20, instancePath+path61, 40);
-}
-}
-else {
-return refuse(validate20, instancePath+path61, 1);
-}
-}
-var valid46 = _errs240 === errors;
-}
-else {
-var valid46 = true;
+var valid45 = true;
 }
 }
 }
 }
 }
 else {
-return refuse(validate20, instancePath+path58, 18);
+return refuse(validate20, instancePath+path56, 18);
 }
 }
-var valid27 = _errs233 === errors;
+var valid27 = _errs229 === errors;
 }
 else {
 var valid27 = true;
 }
 if(valid27){
 if(data.siblings !== undefined){
-let data98 = data.siblings;
-const _errs242 = errors;
+let data96 = data.siblings;
+const _errs238 = errors;
 if(true){
-if(isArray(data98)){
-if(data98.length > 500){
+if(isArray(data96)){
+if(data96.length > 500){
 return refuse(validate20, instancePath+path27, 29);
 }
 else {
-var valid48 = true;
-const len20 = data98.length;
-for(let i20=0; i20<len20; i20++){
-let data99 = data98[i20];
-const _errs244 = errors;
+var valid47 = true;
+const len19 = data96.length;
+for(let i19=0; i19<len19; i19++){
+let data97 = data96[i19];
+const _errs240 = errors;
 if(true){
-if(isTable(data99)){
+if(isTable(data97)){
 let missing18;
-if(((data99.instance === undefined) && (missing18 = "instance")) || ((data99.catalog === undefined) && (missing18 = "catalog"))){
-return refuse(validate20, instancePath+path28 + i20, lacking(missing18));
+if(((data97.instance === undefined) && (missing18 = "instance")) || ((data97.catalog === undefined) && (missing18 = "catalog"))){
+return refuse(validate20, instancePath+path28 + i19, lacking(missing18));
 }
 else {
-const _errs246 = errors;
-for(const key18 in data99){
+const _errs242 = errors;
+for(const key18 in data97){
 if(!((((key18 === "instance") || (key18 === "catalog")) || (key18 === "applied")) || (key18 === "due"))){
-return refuse(validate20, instancePath+path28 + i20, 0);
+return refuse(validate20, instancePath+path28 + i19, 0);
 break;
 }
 }
-if(_errs246 === errors){
-if(data99.instance !== undefined){
-let data100 = data99.instance;
+if(_errs242 === errors){
+if(data97.instance !== undefined){
+let data98 = data97.instance;
+const _errs243 = errors;
+if(true){
+if(isString(data98)){
+if(!pattern11.test(data98)){
+return refuse(validate20, instancePath+path28 + i19+path18, 22);
+}
+}
+else {
+return refuse(validate20, instancePath+path28 + i19+path18, 1);
+}
+}
+var valid48 = _errs243 === errors;
+}
+else {
+var valid48 = true;
+}
+if(valid48){
+if(data97.catalog !== undefined){
+let data99 = data97.catalog;
+const _errs245 = errors;
+if(true){
+if(isString(data99)){
+if(!pattern5.test(data99)){
+return refuse(validate20, instancePath+path28 + i19+path19, 8);
+}
+}
+else {
+return refuse(validate20, instancePath+path28 + i19+path19, 1);
+}
+}
+var valid48 = _errs245 === errors;
+}
+else {
+var valid48 = true;
+}
+if(valid48){
+if(data97.applied !== undefined){
+let data100 = data97.applied;
 const _errs247 = errors;
 if(true){
 if(isString(data100)){
-if(!pattern11.test(data100)){
-return refuse(validate20, instancePath+path28 + i20+path18, 22);
+if(!pattern5.test(data100)){
+return refuse(validate20, instancePath+path28 + i19+path26, 8);
 }
 }
 else {
-return refuse(validate20, instancePath+path28 + i20+path18, 1);
+return refuse(validate20, instancePath+path28 + i19+path26, 1);
 }
 }
-var valid49 = _errs247 === errors;
+var valid48 = _errs247 === errors;
 }
 else {
-var valid49 = true;
+var valid48 = true;
 }
-if(valid49){
-if(data99.catalog !== undefined){
-let data101 = data99.catalog;
+if(valid48){
+if(data97.due !== undefined){
+let data101 = data97.due;
 const _errs249 = errors;
-if(true){
-if(isString(data101)){
-if(!pattern5.test(data101)){
-return refuse(validate20, instancePath+path28 + i20+path19, 8);
+if(typeof data101 !== "boolean"){
+return refuse(validate20, instancePath+path28 + i19+path60, 28);
 }
+if(true !== data101){
+return refuse(validate20, instancePath+path28 + i19+path60, 2);
 }
-else {
-return refuse(validate20, instancePath+path28 + i20+path19, 1);
-}
-}
-var valid49 = _errs249 === errors;
+var valid48 = _errs249 === errors;
 }
 else {
-var valid49 = true;
-}
-if(valid49){
-if(data99.applied !== undefined){
-let data102 = data99.applied;
-const _errs251 = errors;
-if(true){
-if(isString(data102)){
-if(!pattern5.test(data102)){
-return refuse(validate20, instancePath+path28 + i20+path26, 8);
-}
-}
-else {
-return refuse(validate20, instancePath+path28 + i20+path26, 1);
-}
-}
-var valid49 = _errs251 === errors;
-}
-else {
-var valid49 = true;
-}
-if(valid49){
-if(data99.due !== undefined){
-let data103 = data99.due;
-const _errs253 = errors;
-if(typeof data103 !== "boolean"){
-return refuse(validate20, instancePath+path28 + i20+path62, 28);
-}
-if(true !== data103){
-return refuse(validate20, instancePath+path28 + i20+path62, 2);
-}
-var valid49 = _errs253 === errors;
-}
-else {
-var valid49 = true;
+var valid48 = true;
 }
 }
 }
@@ -2526,11 +2484,11 @@ var valid49 = true;
 }
 }
 else {
-return refuse(validate20, instancePath+path28 + i20, 18);
+return refuse(validate20, instancePath+path28 + i19, 18);
 }
 }
-var valid48 = _errs244 === errors;
-if(!valid48){
+var valid47 = _errs240 === errors;
+if(!valid47){
 break;
 }
 }
@@ -2540,7 +2498,7 @@ else {
 return refuse(validate20, instancePath+path27, 14);
 }
 }
-var valid27 = _errs242 === errors;
+var valid27 = _errs238 === errors;
 }
 else {
 var valid27 = true;
@@ -2567,7 +2525,7 @@ props0 = true;
 }
 }
 else if(tag0 === "cancel"){
-const _errs255 = errors;
+const _errs251 = errors;
 if(true){
 if(isTable(data)){
 let missing19;
@@ -2575,35 +2533,35 @@ if(((data.type === undefined) && (missing19 = "type")) || ((data.assignment === 
 return refuse(validate20, instancePath, lacking(missing19));
 }
 else {
-const _errs257 = errors;
+const _errs253 = errors;
 for(const key19 in data){
 if(!(((key19 === "type") || (key19 === "assignment")) || (key19 === "kill"))){
 return refuse(validate20, instancePath, 0);
 break;
 }
 }
-if(_errs257 === errors){
+if(_errs253 === errors){
 if(data.type !== undefined){
-let data104 = data.type;
-const _errs258 = errors;
-if(!isString(data104)){
+let data102 = data.type;
+const _errs254 = errors;
+if(!isString(data102)){
 return refuse(validate20, instancePath+path0, 1);
 }
-if("cancel" !== data104){
+if("cancel" !== data102){
 return refuse(validate20, instancePath+path0, 2);
 }
-var valid51 = _errs258 === errors;
+var valid50 = _errs254 === errors;
 }
 else {
-var valid51 = true;
+var valid50 = true;
 }
-if(valid51){
+if(valid50){
 if(data.assignment !== undefined){
-let data105 = data.assignment;
-const _errs260 = errors;
+let data103 = data.assignment;
+const _errs256 = errors;
 if(true){
-if(isString(data105)){
-if(!pattern19.test(data105)){
+if(isString(data103)){
+if(!pattern19.test(data103)){
 return refuse(validate20, instancePath+path42, 35);
 }
 }
@@ -2611,21 +2569,21 @@ else {
 return refuse(validate20, instancePath+path42, 1);
 }
 }
-var valid51 = _errs260 === errors;
+var valid50 = _errs256 === errors;
 }
 else {
-var valid51 = true;
+var valid50 = true;
 }
-if(valid51){
+if(valid50){
 if(data.kill !== undefined){
-const _errs262 = errors;
+const _errs258 = errors;
 if(typeof data.kill !== "boolean"){
 return refuse(validate20, instancePath+"/kill", 28);
 }
-var valid51 = _errs262 === errors;
+var valid50 = _errs258 === errors;
 }
 else {
-var valid51 = true;
+var valid50 = true;
 }
 }
 }
@@ -2641,7 +2599,7 @@ props0 = true;
 }
 }
 else if(tag0 === "question"){
-const _errs264 = errors;
+const _errs260 = errors;
 if(true){
 if(isTable(data)){
 let missing20;
@@ -2649,39 +2607,39 @@ if(((((data.type === undefined) && (missing20 = "type")) || ((data.id === undefi
 return refuse(validate20, instancePath, lacking(missing20));
 }
 else {
-const _errs266 = errors;
+const _errs262 = errors;
 for(const key20 in data){
 if(!((((key20 === "type") || (key20 === "id")) || (key20 === "asks")) || (key20 === "sealed"))){
 return refuse(validate20, instancePath, 0);
 break;
 }
 }
-if(_errs266 === errors){
+if(_errs262 === errors){
 if(data.type !== undefined){
-let data107 = data.type;
-const _errs267 = errors;
-if(!isString(data107)){
+let data105 = data.type;
+const _errs263 = errors;
+if(!isString(data105)){
 return refuse(validate20, instancePath+path0, 1);
 }
-if("question" !== data107){
+if("question" !== data105){
 return refuse(validate20, instancePath+path0, 2);
 }
-var valid53 = _errs267 === errors;
+var valid52 = _errs263 === errors;
 }
 else {
-var valid53 = true;
+var valid52 = true;
 }
-if(valid53){
+if(valid52){
 if(data.id !== undefined){
-let data108 = data.id;
-const _errs269 = errors;
+let data106 = data.id;
+const _errs265 = errors;
 if(true){
-if(isString(data108)){
-if(isLonger(data108, 64)){
+if(isString(data106)){
+if(isLonger(data106, 64)){
 return refuse(validate20, instancePath+path17, 20);
 }
 else {
-if(data108.length < 1){
+if(data106.length < 1){
 return refuse(validate20, instancePath+path17, 21);
 }
 }
@@ -2690,130 +2648,130 @@ else {
 return refuse(validate20, instancePath+path17, 1);
 }
 }
-var valid53 = _errs269 === errors;
+var valid52 = _errs265 === errors;
+}
+else {
+var valid52 = true;
+}
+if(valid52){
+if(data.asks !== undefined){
+let data107 = data.asks;
+const _errs267 = errors;
+if(true){
+if(isArray(data107)){
+if(data107.length > 64){
+return refuse(validate20, instancePath+path61, 41);
+}
+else {
+if(data107.length < 1){
+return refuse(validate20, instancePath+path61, 42);
 }
 else {
 var valid53 = true;
-}
-if(valid53){
-if(data.asks !== undefined){
-let data109 = data.asks;
-const _errs271 = errors;
+const len20 = data107.length;
+for(let i20=0; i20<len20; i20++){
+let data108 = data107[i20];
+const _errs269 = errors;
 if(true){
-if(isArray(data109)){
-if(data109.length > 64){
-return refuse(validate20, instancePath+path63, 41);
-}
-else {
-if(data109.length < 1){
-return refuse(validate20, instancePath+path63, 42);
-}
-else {
-var valid54 = true;
-const len21 = data109.length;
-for(let i21=0; i21<len21; i21++){
-let data110 = data109[i21];
-const _errs273 = errors;
-if(true){
-if(isTable(data110)){
-const tag1 = data110.ask;
+if(isTable(data108)){
+const tag1 = data108.ask;
 if(typeof tag1 == "string"){
 if(tag1 === "tcp"){
-const _errs276 = errors;
+const _errs272 = errors;
 if(true){
-if(isTable(data110)){
-if(data110.timeoutMs === undefined){
-data110.timeoutMs = 5000;
+if(isTable(data108)){
+if(data108.timeoutMs === undefined){
+data108.timeoutMs = 5000;
 }
 let missing21;
-if(((data110.ask === undefined) && (missing21 = "ask")) || ((data110.port === undefined) && (missing21 = "port"))){
-return refuse(validate20, instancePath+path64 + i21, lacking(missing21));
+if(((data108.ask === undefined) && (missing21 = "ask")) || ((data108.port === undefined) && (missing21 = "port"))){
+return refuse(validate20, instancePath+path62 + i20, lacking(missing21));
 }
 else {
-const _errs278 = errors;
-for(const key21 in data110){
+const _errs274 = errors;
+for(const key21 in data108){
 if(!((((key21 === "ask") || (key21 === "host")) || (key21 === "port")) || (key21 === "timeoutMs"))){
-return refuse(validate20, instancePath+path64 + i21, 0);
+return refuse(validate20, instancePath+path62 + i20, 0);
 break;
 }
 }
-if(_errs278 === errors){
-if(data110.ask !== undefined){
-let data111 = data110.ask;
-const _errs279 = errors;
-if(!isString(data111)){
-return refuse(validate20, instancePath+path64 + i21+path65, 1);
+if(_errs274 === errors){
+if(data108.ask !== undefined){
+let data109 = data108.ask;
+const _errs275 = errors;
+if(!isString(data109)){
+return refuse(validate20, instancePath+path62 + i20+path63, 1);
 }
-if("tcp" !== data111){
-return refuse(validate20, instancePath+path64 + i21+path65, 2);
+if("tcp" !== data109){
+return refuse(validate20, instancePath+path62 + i20+path63, 2);
 }
-var valid57 = _errs279 === errors;
+var valid56 = _errs275 === errors;
 }
 else {
-var valid57 = true;
+var valid56 = true;
 }
-if(valid57){
-if(data110.host !== undefined){
-let data112 = data110.host;
-const _errs281 = errors;
+if(valid56){
+if(data108.host !== undefined){
+let data110 = data108.host;
+const _errs277 = errors;
 if(true){
-if(isString(data112)){
-if(isLonger(data112, 255)){
-return refuse(validate20, instancePath+path64 + i21+path2, 43);
+if(isString(data110)){
+if(isLonger(data110, 255)){
+return refuse(validate20, instancePath+path62 + i20+path2, 43);
 }
 }
 else {
-return refuse(validate20, instancePath+path64 + i21+path2, 1);
+return refuse(validate20, instancePath+path62 + i20+path2, 1);
 }
 }
-var valid57 = _errs281 === errors;
-}
-else {
-var valid57 = true;
-}
-if(valid57){
-if(data110.port !== undefined){
-let data113 = data110.port;
-const _errs283 = errors;
-if(!(isInteger(data113))){
-return refuse(validate20, instancePath+path64 + i21+path66, 3);
-}
-if(errors === _errs283){
-if(isNumber(data113)){
-if(data113 > 65535 || isNaN(data113)){
-return refuse(validate20, instancePath+path64 + i21+path66, 44);
+var valid56 = _errs277 === errors;
 }
 else {
-if(data113 < 1 || isNaN(data113)){
-return refuse(validate20, instancePath+path64 + i21+path66, 5);
+var valid56 = true;
 }
+if(valid56){
+if(data108.port !== undefined){
+let data111 = data108.port;
+const _errs279 = errors;
+if(!(isInteger(data111))){
+return refuse(validate20, instancePath+path62 + i20+path64, 3);
 }
-}
-}
-var valid57 = _errs283 === errors;
-}
-else {
-var valid57 = true;
-}
-if(valid57){
-let data114 = data110.timeoutMs;
-const _errs285 = errors;
-if(!(isInteger(data114))){
-return refuse(validate20, instancePath+path64 + i21+path67, 3);
-}
-if(errors === _errs285){
-if(isNumber(data114)){
-if(data114 > 60000 || isNaN(data114)){
-return refuse(validate20, instancePath+path64 + i21+path67, 45);
+if(errors === _errs279){
+if(isNumber(data111)){
+if(data111 > 65535 || isNaN(data111)){
+return refuse(validate20, instancePath+path62 + i20+path64, 44);
 }
 else {
-if(data114 < 100 || isNaN(data114)){
-return refuse(validate20, instancePath+path64 + i21+path67, 46);
+if(data111 < 1 || isNaN(data111)){
+return refuse(validate20, instancePath+path62 + i20+path64, 5);
 }
 }
 }
 }
-var valid57 = _errs285 === errors;
+var valid56 = _errs279 === errors;
+}
+else {
+var valid56 = true;
+}
+if(valid56){
+let data112 = data108.timeoutMs;
+const _errs281 = errors;
+if(!(isInteger(data112))){
+return refuse(validate20, instancePath+path62 + i20+path65, 3);
+}
+if(errors === _errs281){
+if(isNumber(data112)){
+if(data112 > 60000 || isNaN(data112)){
+return refuse(validate20, instancePath+path62 + i20+path65, 45);
+}
+else {
+if(data112 < 100 || isNaN(data112)){
+return refuse(validate20, instancePath+path62 + i20+path65, 46);
+}
+}
+}
+}
+var valid56 = _errs281 === errors;
 }
 }
 }
@@ -2821,147 +2779,147 @@ var valid57 = _errs285 === errors;
 }
 }
 else {
-return refuse(validate20, instancePath+path64 + i21, 18);
+return refuse(validate20, instancePath+path62 + i20, 18);
 }
 }
 var props1 = true;
 }
 else if(tag1 === "http"){
-const _errs287 = errors;
+const _errs283 = errors;
 if(true){
-if(isTable(data110)){
-if(data110.timeoutMs === undefined){
-data110.timeoutMs = 5000;
+if(isTable(data108)){
+if(data108.timeoutMs === undefined){
+data108.timeoutMs = 5000;
 }
 let missing22;
-if(((data110.ask === undefined) && (missing22 = "ask")) || ((data110.url === undefined) && (missing22 = "url"))){
-return refuse(validate20, instancePath+path64 + i21, lacking(missing22));
+if(((data108.ask === undefined) && (missing22 = "ask")) || ((data108.url === undefined) && (missing22 = "url"))){
+return refuse(validate20, instancePath+path62 + i20, lacking(missing22));
 }
 else {
-const _errs289 = errors;
-for(const key22 in data110){
+const _errs285 = errors;
+for(const key22 in data108){
 if(!((((key22 === "ask") || (key22 === "url")) || (key22 === "headers")) || (key22 === "timeoutMs"))){
-return refuse(validate20, instancePath+path64 + i21, 0);
+return refuse(validate20, instancePath+path62 + i20, 0);
 break;
 }
 }
-if(_errs289 === errors){
-if(data110.ask !== undefined){
-let data115 = data110.ask;
-const _errs290 = errors;
-if(!isString(data115)){
-return refuse(validate20, instancePath+path64 + i21+path65, 1);
+if(_errs285 === errors){
+if(data108.ask !== undefined){
+let data113 = data108.ask;
+const _errs286 = errors;
+if(!isString(data113)){
+return refuse(validate20, instancePath+path62 + i20+path63, 1);
 }
-if("http" !== data115){
-return refuse(validate20, instancePath+path64 + i21+path65, 2);
+if("http" !== data113){
+return refuse(validate20, instancePath+path62 + i20+path63, 2);
 }
-var valid59 = _errs290 === errors;
+var valid58 = _errs286 === errors;
 }
 else {
-var valid59 = true;
+var valid58 = true;
 }
-if(valid59){
-if(data110.url !== undefined){
-let data116 = data110.url;
+if(valid58){
+if(data108.url !== undefined){
+let data114 = data108.url;
+const _errs288 = errors;
+if(true){
+if(isString(data114)){
+if(!pattern28.test(data114)){
+return refuse(validate20, instancePath+path62 + i20+path66, 47);
+}
+else {
+if(isLonger(data114, 2048)){
+return refuse(validate20, instancePath+path62 + i20+path66, 48);
+}
+}
+}
+else {
+return refuse(validate20, instancePath+path62 + i20+path66, 1);
+}
+}
+var valid58 = _errs288 === errors;
+}
+else {
+var valid58 = true;
+}
+if(valid58){
+if(data108.headers !== undefined){
+let data115 = data108.headers;
+const _errs290 = errors;
+if(true){
+if(isTable(data115)){
 const _errs292 = errors;
+for(const key23 in data115){
+if(!((key23 === "Host") || (key23 === "X-Forwarded-Proto"))){
+return refuse(validate20, instancePath+path62 + i20+path67, 0);
+break;
+}
+}
+if(_errs292 === errors){
+if(data115.Host !== undefined){
+let data116 = data115.Host;
+const _errs293 = errors;
 if(true){
 if(isString(data116)){
-if(!pattern28.test(data116)){
-return refuse(validate20, instancePath+path64 + i21+path68, 47);
-}
-else {
-if(isLonger(data116, 2048)){
-return refuse(validate20, instancePath+path64 + i21+path68, 48);
-}
+if(!pattern29.test(data116)){
+return refuse(validate20, instancePath+path62 + i20+path68, 49);
 }
 }
 else {
-return refuse(validate20, instancePath+path64 + i21+path68, 1);
+return refuse(validate20, instancePath+path62 + i20+path68, 1);
 }
 }
-var valid59 = _errs292 === errors;
+var valid59 = _errs293 === errors;
 }
 else {
 var valid59 = true;
 }
 if(valid59){
-if(data110.headers !== undefined){
-let data117 = data110.headers;
-const _errs294 = errors;
-if(true){
-if(isTable(data117)){
-const _errs296 = errors;
-for(const key23 in data117){
-if(!((key23 === "Host") || (key23 === "X-Forwarded-Proto"))){
-return refuse(validate20, instancePath+path64 + i21+path69, 0);
-break;
+if(data115["X-Forwarded-Proto"] !== undefined){
+let data117 = data115["X-Forwarded-Proto"];
+const _errs295 = errors;
+if(!isString(data117)){
+return refuse(validate20, instancePath+path62 + i20+"/headers/X-Forwarded-Proto", 1);
+}
+if(!((data117 === "http") || (data117 === "https"))){
+return refuse(validate20, instancePath+path62 + i20+"/headers/X-Forwarded-Proto", 50);
+}
+var valid59 = _errs295 === errors;
+}
+else {
+var valid59 = true;
 }
 }
-if(_errs296 === errors){
-if(data117.Host !== undefined){
-let data118 = data117.Host;
+}
+}
+else {
+return refuse(validate20, instancePath+path62 + i20+path67, 18);
+}
+}
+var valid58 = _errs290 === errors;
+}
+else {
+var valid58 = true;
+}
+if(valid58){
+let data118 = data108.timeoutMs;
 const _errs297 = errors;
-if(true){
-if(isString(data118)){
-if(!pattern29.test(data118)){
-return refuse(validate20, instancePath+path64 + i21+path70, 49);
+if(!(isInteger(data118))){
+return refuse(validate20, instancePath+path62 + i20+path65, 3);
 }
-}
-else {
-return refuse(validate20, instancePath+path64 + i21+path70, 1);
-}
-}
-var valid60 = _errs297 === errors;
+if(errors === _errs297){
+if(isNumber(data118)){
+if(data118 > 60000 || isNaN(data118)){
+return refuse(validate20, instancePath+path62 + i20+path65, 45);
 }
 else {
-var valid60 = true;
-}
-if(valid60){
-if(data117["X-Forwarded-Proto"] !== undefined){
-let data119 = data117["X-Forwarded-Proto"];
-const _errs299 = errors;
-if(!isString(data119)){
-return refuse(validate20, instancePath+path64 + i21+"/headers/X-Forwarded-Proto", 1);
-}
-if(!((data119 === "http") || (data119 === "https"))){
-return refuse(validate20, instancePath+path64 + i21+"/headers/X-Forwarded-Proto", 50);
-}
-var valid60 = _errs299 === errors;
-}
-else {
-var valid60 = true;
+if(data118 < 100 || isNaN(data118)){
+return refuse(validate20, instancePath+path62 + i20+path65, 46);
 }
 }
 }
 }
-else {
-return refuse(validate20, instancePath+path64 + i21+path69, 18);
-}
-}
-var valid59 = _errs294 === errors;
-}
-else {
-var valid59 = true;
-}
-if(valid59){
-let data120 = data110.timeoutMs;
-const _errs301 = errors;
-if(!(isInteger(data120))){
-return refuse(validate20, instancePath+path64 + i21+path67, 3);
-}
-if(errors === _errs301){
-if(isNumber(data120)){
-if(data120 > 60000 || isNaN(data120)){
-return refuse(validate20, instancePath+path64 + i21+path67, 45);
-}
-else {
-if(data120 < 100 || isNaN(data120)){
-return refuse(validate20, instancePath+path64 + i21+path67, 46);
-}
-}
-}
-}
-var valid59 = _errs301 === errors;
+var valid58 = _errs297 === errors;
 }
 }
 }
@@ -2969,7 +2927,7 @@ var valid59 = _errs301 === errors;
 }
 }
 else {
-return refuse(validate20, instancePath+path64 + i21, 18);
+return refuse(validate20, instancePath+path62 + i20, 18);
 }
 }
 if(props1 !== true){
@@ -2977,69 +2935,69 @@ props1 = true;
 }
 }
 else if(tag1 === "file"){
-const _errs303 = errors;
+const _errs299 = errors;
 if(true){
-if(isTable(data110)){
+if(isTable(data108)){
 let missing23;
-if(((data110.ask === undefined) && (missing23 = "ask")) || ((data110.path === undefined) && (missing23 = "path"))){
-return refuse(validate20, instancePath+path64 + i21, lacking(missing23));
+if(((data108.ask === undefined) && (missing23 = "ask")) || ((data108.path === undefined) && (missing23 = "path"))){
+return refuse(validate20, instancePath+path62 + i20, lacking(missing23));
 }
 else {
-const _errs305 = errors;
-for(const key24 in data110){
+const _errs301 = errors;
+for(const key24 in data108){
 if(!(((key24 === "ask") || (key24 === "path")) || (key24 === "as"))){
-return refuse(validate20, instancePath+path64 + i21, 0);
+return refuse(validate20, instancePath+path62 + i20, 0);
 break;
 }
 }
-if(_errs305 === errors){
-if(data110.ask !== undefined){
-let data121 = data110.ask;
+if(_errs301 === errors){
+if(data108.ask !== undefined){
+let data119 = data108.ask;
+const _errs302 = errors;
+if(!isString(data119)){
+return refuse(validate20, instancePath+path62 + i20+path63, 1);
+}
+if("file" !== data119){
+return refuse(validate20, instancePath+path62 + i20+path63, 2);
+}
+var valid61 = _errs302 === errors;
+}
+else {
+var valid61 = true;
+}
+if(valid61){
+if(data108.path !== undefined){
+let data120 = data108.path;
+const _errs304 = errors;
+if(true){
+if(isString(data120)){
+if(isLonger(data120, 4096)){
+return refuse(validate20, instancePath+path62 + i20+path69, 34);
+}
+}
+else {
+return refuse(validate20, instancePath+path62 + i20+path69, 1);
+}
+}
+var valid61 = _errs304 === errors;
+}
+else {
+var valid61 = true;
+}
+if(valid61){
+if(data108.as !== undefined){
+let data121 = data108.as;
 const _errs306 = errors;
 if(!isString(data121)){
-return refuse(validate20, instancePath+path64 + i21+path65, 1);
+return refuse(validate20, instancePath+path62 + i20+path70, 1);
 }
-if("file" !== data121){
-return refuse(validate20, instancePath+path64 + i21+path65, 2);
+if(!((data121 === "digest") || (data121 === "bytes"))){
+return refuse(validate20, instancePath+path62 + i20+path70, 50);
 }
-var valid62 = _errs306 === errors;
-}
-else {
-var valid62 = true;
-}
-if(valid62){
-if(data110.path !== undefined){
-let data122 = data110.path;
-const _errs308 = errors;
-if(true){
-if(isString(data122)){
-if(isLonger(data122, 4096)){
-return refuse(validate20, instancePath+path64 + i21+path71, 34);
-}
+var valid61 = _errs306 === errors;
 }
 else {
-return refuse(validate20, instancePath+path64 + i21+path71, 1);
-}
-}
-var valid62 = _errs308 === errors;
-}
-else {
-var valid62 = true;
-}
-if(valid62){
-if(data110.as !== undefined){
-let data123 = data110.as;
-const _errs310 = errors;
-if(!isString(data123)){
-return refuse(validate20, instancePath+path64 + i21+path72, 1);
-}
-if(!((data123 === "digest") || (data123 === "bytes"))){
-return refuse(validate20, instancePath+path64 + i21+path72, 50);
-}
-var valid62 = _errs310 === errors;
-}
-else {
-var valid62 = true;
+var valid61 = true;
 }
 }
 }
@@ -3047,7 +3005,7 @@ var valid62 = true;
 }
 }
 else {
-return refuse(validate20, instancePath+path64 + i21, 18);
+return refuse(validate20, instancePath+path62 + i20, 18);
 }
 }
 if(props1 !== true){
@@ -3055,61 +3013,61 @@ props1 = true;
 }
 }
 else if(tag1 === "unit"){
-const _errs312 = errors;
+const _errs308 = errors;
 if(true){
-if(isTable(data110)){
+if(isTable(data108)){
 let missing24;
-if(((data110.ask === undefined) && (missing24 = "ask")) || ((data110.name === undefined) && (missing24 = "name"))){
-return refuse(validate20, instancePath+path64 + i21, lacking(missing24));
+if(((data108.ask === undefined) && (missing24 = "ask")) || ((data108.name === undefined) && (missing24 = "name"))){
+return refuse(validate20, instancePath+path62 + i20, lacking(missing24));
 }
 else {
-const _errs314 = errors;
-for(const key25 in data110){
+const _errs310 = errors;
+for(const key25 in data108){
 if(!((key25 === "ask") || (key25 === "name"))){
-return refuse(validate20, instancePath+path64 + i21, 0);
+return refuse(validate20, instancePath+path62 + i20, 0);
 break;
 }
 }
-if(_errs314 === errors){
-if(data110.ask !== undefined){
-let data124 = data110.ask;
-const _errs315 = errors;
-if(!isString(data124)){
-return refuse(validate20, instancePath+path64 + i21+path65, 1);
+if(_errs310 === errors){
+if(data108.ask !== undefined){
+let data122 = data108.ask;
+const _errs311 = errors;
+if(!isString(data122)){
+return refuse(validate20, instancePath+path62 + i20+path63, 1);
 }
-if("unit" !== data124){
-return refuse(validate20, instancePath+path64 + i21+path65, 2);
+if("unit" !== data122){
+return refuse(validate20, instancePath+path62 + i20+path63, 2);
 }
-var valid64 = _errs315 === errors;
+var valid63 = _errs311 === errors;
 }
 else {
-var valid64 = true;
+var valid63 = true;
 }
-if(valid64){
-if(data110.name !== undefined){
-let data125 = data110.name;
-const _errs317 = errors;
+if(valid63){
+if(data108.name !== undefined){
+let data123 = data108.name;
+const _errs313 = errors;
 if(true){
-if(isString(data125)){
-if(isLonger(data125, 256)){
-return refuse(validate20, instancePath+path64 + i21+path22, 51);
+if(isString(data123)){
+if(isLonger(data123, 256)){
+return refuse(validate20, instancePath+path62 + i20+path22, 51);
 }
 }
 else {
-return refuse(validate20, instancePath+path64 + i21+path22, 1);
+return refuse(validate20, instancePath+path62 + i20+path22, 1);
 }
 }
-var valid64 = _errs317 === errors;
-}
-else {
-var valid64 = true;
-}
-}
-}
-}
+var valid63 = _errs313 === errors;
 }
 else {
-return refuse(validate20, instancePath+path64 + i21, 18);
+var valid63 = true;
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+path62 + i20, 18);
 }
 }
 if(props1 !== true){
@@ -3117,113 +3075,113 @@ props1 = true;
 }
 }
 else if(tag1 === "redis"){
-const _errs319 = errors;
+const _errs315 = errors;
 if(true){
-if(isTable(data110)){
-if(data110.timeoutMs === undefined){
-data110.timeoutMs = 5000;
+if(isTable(data108)){
+if(data108.timeoutMs === undefined){
+data108.timeoutMs = 5000;
 }
 let missing25;
-if((((data110.ask === undefined) && (missing25 = "ask")) || ((data110.port === undefined) && (missing25 = "port"))) || ((data110.words === undefined) && (missing25 = "words"))){
-return refuse(validate20, instancePath+path64 + i21, lacking(missing25));
+if((((data108.ask === undefined) && (missing25 = "ask")) || ((data108.port === undefined) && (missing25 = "port"))) || ((data108.words === undefined) && (missing25 = "words"))){
+return refuse(validate20, instancePath+path62 + i20, lacking(missing25));
 }
 else {
-const _errs321 = errors;
-for(const key26 in data110){
+const _errs317 = errors;
+for(const key26 in data108){
 if(!((((((key26 === "ask") || (key26 === "host")) || (key26 === "port")) || (key26 === "words")) || (key26 === "password")) || (key26 === "timeoutMs"))){
-return refuse(validate20, instancePath+path64 + i21, 0);
+return refuse(validate20, instancePath+path62 + i20, 0);
 break;
 }
 }
-if(_errs321 === errors){
-if(data110.ask !== undefined){
-let data126 = data110.ask;
-const _errs322 = errors;
-if(!isString(data126)){
-return refuse(validate20, instancePath+path64 + i21+path65, 1);
+if(_errs317 === errors){
+if(data108.ask !== undefined){
+let data124 = data108.ask;
+const _errs318 = errors;
+if(!isString(data124)){
+return refuse(validate20, instancePath+path62 + i20+path63, 1);
 }
-if("redis" !== data126){
-return refuse(validate20, instancePath+path64 + i21+path65, 2);
+if("redis" !== data124){
+return refuse(validate20, instancePath+path62 + i20+path63, 2);
 }
-var valid66 = _errs322 === errors;
+var valid65 = _errs318 === errors;
 }
 else {
-var valid66 = true;
+var valid65 = true;
 }
-if(valid66){
-if(data110.host !== undefined){
-let data127 = data110.host;
+if(valid65){
+if(data108.host !== undefined){
+let data125 = data108.host;
+const _errs320 = errors;
+if(true){
+if(isString(data125)){
+if(isLonger(data125, 255)){
+return refuse(validate20, instancePath+path62 + i20+path2, 43);
+}
+}
+else {
+return refuse(validate20, instancePath+path62 + i20+path2, 1);
+}
+}
+var valid65 = _errs320 === errors;
+}
+else {
+var valid65 = true;
+}
+if(valid65){
+if(data108.port !== undefined){
+let data126 = data108.port;
+const _errs322 = errors;
+if(!(isInteger(data126))){
+return refuse(validate20, instancePath+path62 + i20+path64, 3);
+}
+if(errors === _errs322){
+if(isNumber(data126)){
+if(data126 > 65535 || isNaN(data126)){
+return refuse(validate20, instancePath+path62 + i20+path64, 44);
+}
+else {
+if(data126 < 1 || isNaN(data126)){
+return refuse(validate20, instancePath+path62 + i20+path64, 5);
+}
+}
+}
+}
+var valid65 = _errs322 === errors;
+}
+else {
+var valid65 = true;
+}
+if(valid65){
+if(data108.words !== undefined){
+let data127 = data108.words;
 const _errs324 = errors;
 if(true){
-if(isString(data127)){
-if(isLonger(data127, 255)){
-return refuse(validate20, instancePath+path64 + i21+path2, 43);
-}
+if(isArray(data127)){
+if(data127.length > 16){
+return refuse(validate20, instancePath+path62 + i20+path71, 38);
 }
 else {
-return refuse(validate20, instancePath+path64 + i21+path2, 1);
-}
-}
-var valid66 = _errs324 === errors;
+if(data127.length < 1){
+return refuse(validate20, instancePath+path62 + i20+path71, 42);
 }
 else {
 var valid66 = true;
-}
-if(valid66){
-if(data110.port !== undefined){
-let data128 = data110.port;
+const len21 = data127.length;
+for(let i21=0; i21<len21; i21++){
+let data128 = data127[i21];
 const _errs326 = errors;
-if(!(isInteger(data128))){
-return refuse(validate20, instancePath+path64 + i21+path66, 3);
+if(true){
+if(isString(data128)){
+if(isLonger(data128, 1024)){
+return refuse(validate20, instancePath+path62 + i20+path72 + i21, 40);
 }
-if(errors === _errs326){
-if(isNumber(data128)){
-if(data128 > 65535 || isNaN(data128)){
-return refuse(validate20, instancePath+path64 + i21+path66, 44);
 }
 else {
-if(data128 < 1 || isNaN(data128)){
-return refuse(validate20, instancePath+path64 + i21+path66, 5);
-}
-}
+return refuse(validate20, instancePath+path62 + i20+path72 + i21, 1);
 }
 }
 var valid66 = _errs326 === errors;
-}
-else {
-var valid66 = true;
-}
-if(valid66){
-if(data110.words !== undefined){
-let data129 = data110.words;
-const _errs328 = errors;
-if(true){
-if(isArray(data129)){
-if(data129.length > 16){
-return refuse(validate20, instancePath+path64 + i21+path73, 38);
-}
-else {
-if(data129.length < 1){
-return refuse(validate20, instancePath+path64 + i21+path73, 42);
-}
-else {
-var valid67 = true;
-const len22 = data129.length;
-for(let i22=0; i22<len22; i22++){
-let data130 = data129[i22];
-const _errs330 = errors;
-if(true){
-if(isString(data130)){
-if(isLonger(data130, 1024)){
-return refuse(validate20, instancePath+path64 + i21+path74 + i22, 40);
-}
-}
-else {
-return refuse(validate20, instancePath+path64 + i21+path74 + i22, 1);
-}
-}
-var valid67 = _errs330 === errors;
-if(!valid67){
+if(!valid66){
 break;
 }
 }
@@ -3231,52 +3189,52 @@ break;
 }
 }
 else {
-return refuse(validate20, instancePath+path64 + i21+path73, 14);
+return refuse(validate20, instancePath+path62 + i20+path71, 14);
 }
 }
-var valid66 = _errs328 === errors;
+var valid65 = _errs324 === errors;
 }
 else {
-var valid66 = true;
+var valid65 = true;
 }
-if(valid66){
-if(data110.password !== undefined){
-let data131 = data110.password;
-const _errs332 = errors;
+if(valid65){
+if(data108.password !== undefined){
+let data129 = data108.password;
+const _errs328 = errors;
 if(true){
-if(isString(data131)){
-if(isLonger(data131, 1024)){
-return refuse(validate20, instancePath+path64 + i21+path75, 40);
+if(isString(data129)){
+if(isLonger(data129, 1024)){
+return refuse(validate20, instancePath+path62 + i20+path73, 40);
 }
 }
 else {
-return refuse(validate20, instancePath+path64 + i21+path75, 1);
+return refuse(validate20, instancePath+path62 + i20+path73, 1);
 }
 }
-var valid66 = _errs332 === errors;
-}
-else {
-var valid66 = true;
-}
-if(valid66){
-let data132 = data110.timeoutMs;
-const _errs334 = errors;
-if(!(isInteger(data132))){
-return refuse(validate20, instancePath+path64 + i21+path67, 3);
-}
-if(errors === _errs334){
-if(isNumber(data132)){
-if(data132 > 60000 || isNaN(data132)){
-return refuse(validate20, instancePath+path64 + i21+path67, 45);
+var valid65 = _errs328 === errors;
 }
 else {
-if(data132 < 100 || isNaN(data132)){
-return refuse(validate20, instancePath+path64 + i21+path67, 46);
+var valid65 = true;
+}
+if(valid65){
+let data130 = data108.timeoutMs;
+const _errs330 = errors;
+if(!(isInteger(data130))){
+return refuse(validate20, instancePath+path62 + i20+path65, 3);
+}
+if(errors === _errs330){
+if(isNumber(data130)){
+if(data130 > 60000 || isNaN(data130)){
+return refuse(validate20, instancePath+path62 + i20+path65, 45);
+}
+else {
+if(data130 < 100 || isNaN(data130)){
+return refuse(validate20, instancePath+path62 + i20+path65, 46);
 }
 }
 }
 }
-var valid66 = _errs334 === errors;
+var valid65 = _errs330 === errors;
 }
 }
 }
@@ -3286,7 +3244,7 @@ var valid66 = _errs334 === errors;
 }
 }
 else {
-return refuse(validate20, instancePath+path64 + i21, 18);
+return refuse(validate20, instancePath+path62 + i20, 18);
 }
 }
 if(props1 !== true){
@@ -3294,70 +3252,70 @@ props1 = true;
 }
 }
 else if(tag1 === "command"){
-const _errs336 = errors;
+const _errs332 = errors;
 if(true){
-if(isTable(data110)){
-if(data110.timeoutMs === undefined){
-data110.timeoutMs = 5000;
+if(isTable(data108)){
+if(data108.timeoutMs === undefined){
+data108.timeoutMs = 5000;
 }
 let missing26;
-if(((data110.ask === undefined) && (missing26 = "ask")) || ((data110.argv === undefined) && (missing26 = "argv"))){
-return refuse(validate20, instancePath+path64 + i21, lacking(missing26));
+if(((data108.ask === undefined) && (missing26 = "ask")) || ((data108.argv === undefined) && (missing26 = "argv"))){
+return refuse(validate20, instancePath+path62 + i20, lacking(missing26));
 }
 else {
-const _errs338 = errors;
-for(const key27 in data110){
+const _errs334 = errors;
+for(const key27 in data108){
 if(!(((((key27 === "ask") || (key27 === "argv")) || (key27 === "group")) || (key27 === "reads")) || (key27 === "timeoutMs"))){
-return refuse(validate20, instancePath+path64 + i21, 0);
+return refuse(validate20, instancePath+path62 + i20, 0);
 break;
 }
 }
-if(_errs338 === errors){
-if(data110.ask !== undefined){
-let data133 = data110.ask;
-const _errs339 = errors;
-if(!isString(data133)){
-return refuse(validate20, instancePath+path64 + i21+path65, 1);
+if(_errs334 === errors){
+if(data108.ask !== undefined){
+let data131 = data108.ask;
+const _errs335 = errors;
+if(!isString(data131)){
+return refuse(validate20, instancePath+path62 + i20+path63, 1);
 }
-if("command" !== data133){
-return refuse(validate20, instancePath+path64 + i21+path65, 2);
+if("command" !== data131){
+return refuse(validate20, instancePath+path62 + i20+path63, 2);
+}
+var valid68 = _errs335 === errors;
+}
+else {
+var valid68 = true;
+}
+if(valid68){
+if(data108.argv !== undefined){
+let data132 = data108.argv;
+const _errs337 = errors;
+if(true){
+if(isArray(data132)){
+if(data132.length > 256){
+return refuse(validate20, instancePath+path62 + i20+path74, 52);
+}
+else {
+if(data132.length < 1){
+return refuse(validate20, instancePath+path62 + i20+path74, 42);
+}
+else {
+var valid69 = true;
+const len22 = data132.length;
+for(let i22=0; i22<len22; i22++){
+let data133 = data132[i22];
+const _errs339 = errors;
+if(true){
+if(isString(data133)){
+if(isLonger(data133, 4096)){
+return refuse(validate20, instancePath+path62 + i20+path75 + i22, 34);
+}
+}
+else {
+return refuse(validate20, instancePath+path62 + i20+path75 + i22, 1);
+}
 }
 var valid69 = _errs339 === errors;
-}
-else {
-var valid69 = true;
-}
-if(valid69){
-if(data110.argv !== undefined){
-let data134 = data110.argv;
-const _errs341 = errors;
-if(true){
-if(isArray(data134)){
-if(data134.length > 256){
-return refuse(validate20, instancePath+path64 + i21+path76, 52);
-}
-else {
-if(data134.length < 1){
-return refuse(validate20, instancePath+path64 + i21+path76, 42);
-}
-else {
-var valid70 = true;
-const len23 = data134.length;
-for(let i23=0; i23<len23; i23++){
-let data135 = data134[i23];
-const _errs343 = errors;
-if(true){
-if(isString(data135)){
-if(isLonger(data135, 4096)){
-return refuse(validate20, instancePath+path64 + i21+path77 + i23, 34);
-}
-}
-else {
-return refuse(validate20, instancePath+path64 + i21+path77 + i23, 1);
-}
-}
-var valid70 = _errs343 === errors;
-if(!valid70){
+if(!valid69){
 break;
 }
 }
@@ -3365,76 +3323,76 @@ break;
 }
 }
 else {
-return refuse(validate20, instancePath+path64 + i21+path76, 14);
+return refuse(validate20, instancePath+path62 + i20+path74, 14);
 }
 }
-var valid69 = _errs341 === errors;
+var valid68 = _errs337 === errors;
 }
 else {
-var valid69 = true;
+var valid68 = true;
 }
-if(valid69){
-if(data110.group !== undefined){
-let data136 = data110.group;
-const _errs345 = errors;
+if(valid68){
+if(data108.group !== undefined){
+let data134 = data108.group;
+const _errs341 = errors;
 if(true){
-if(isString(data136)){
-if(!pattern30.test(data136)){
-return refuse(validate20, instancePath+path64 + i21+path78, 53);
+if(isString(data134)){
+if(!pattern30.test(data134)){
+return refuse(validate20, instancePath+path62 + i20+path76, 53);
 }
 }
 else {
-return refuse(validate20, instancePath+path64 + i21+path78, 1);
+return refuse(validate20, instancePath+path62 + i20+path76, 1);
 }
 }
-var valid69 = _errs345 === errors;
-}
-else {
-var valid69 = true;
-}
-if(valid69){
-if(data110.reads !== undefined){
-let data137 = data110.reads;
-const _errs347 = errors;
-if(!isString(data137)){
-return refuse(validate20, instancePath+path64 + i21+path79, 1);
-}
-if("everything" !== data137){
-return refuse(validate20, instancePath+path64 + i21+path79, 2);
-}
-var valid69 = _errs347 === errors;
+var valid68 = _errs341 === errors;
 }
 else {
-var valid69 = true;
+var valid68 = true;
 }
-if(valid69){
-let data138 = data110.timeoutMs;
-const _errs349 = errors;
-if(!(isInteger(data138))){
-return refuse(validate20, instancePath+path64 + i21+path67, 3);
+if(valid68){
+if(data108.reads !== undefined){
+let data135 = data108.reads;
+const _errs343 = errors;
+if(!isString(data135)){
+return refuse(validate20, instancePath+path62 + i20+path77, 1);
 }
-if(errors === _errs349){
-if(isNumber(data138)){
-if(data138 > 60000 || isNaN(data138)){
-return refuse(validate20, instancePath+path64 + i21+path67, 45);
+if("everything" !== data135){
+return refuse(validate20, instancePath+path62 + i20+path77, 2);
 }
-else {
-if(data138 < 100 || isNaN(data138)){
-return refuse(validate20, instancePath+path64 + i21+path67, 46);
-}
-}
-}
-}
-var valid69 = _errs349 === errors;
-}
-}
-}
-}
-}
-}
+var valid68 = _errs343 === errors;
 }
 else {
-return refuse(validate20, instancePath+path64 + i21, 18);
+var valid68 = true;
+}
+if(valid68){
+let data136 = data108.timeoutMs;
+const _errs345 = errors;
+if(!(isInteger(data136))){
+return refuse(validate20, instancePath+path62 + i20+path65, 3);
+}
+if(errors === _errs345){
+if(isNumber(data136)){
+if(data136 > 60000 || isNaN(data136)){
+return refuse(validate20, instancePath+path62 + i20+path65, 45);
+}
+else {
+if(data136 < 100 || isNaN(data136)){
+return refuse(validate20, instancePath+path62 + i20+path65, 46);
+}
+}
+}
+}
+var valid68 = _errs345 === errors;
+}
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+path62 + i20, 18);
 }
 }
 if(props1 !== true){
@@ -3442,36 +3400,36 @@ props1 = true;
 }
 }
 else if(tag1 === "clock"){
-const _errs351 = errors;
+const _errs347 = errors;
 if(true){
-if(isTable(data110)){
+if(isTable(data108)){
 let missing27;
-if((data110.ask === undefined) && (missing27 = "ask")){
-return refuse(validate20, instancePath+path64 + i21, lacking(missing27));
+if((data108.ask === undefined) && (missing27 = "ask")){
+return refuse(validate20, instancePath+path62 + i20, lacking(missing27));
 }
 else {
-const _errs353 = errors;
-for(const key28 in data110){
+const _errs349 = errors;
+for(const key28 in data108){
 if(!(key28 === "ask")){
-return refuse(validate20, instancePath+path64 + i21, 0);
+return refuse(validate20, instancePath+path62 + i20, 0);
 break;
 }
 }
-if(_errs353 === errors){
-if(data110.ask !== undefined){
-let data139 = data110.ask;
-if(!isString(data139)){
-return refuse(validate20, instancePath+path64 + i21+path65, 1);
+if(_errs349 === errors){
+if(data108.ask !== undefined){
+let data137 = data108.ask;
+if(!isString(data137)){
+return refuse(validate20, instancePath+path62 + i20+path63, 1);
 }
-if("clock" !== data139){
-return refuse(validate20, instancePath+path64 + i21+path65, 2);
+if("clock" !== data137){
+return refuse(validate20, instancePath+path62 + i20+path63, 2);
 }
 }
 }
 }
 }
 else {
-return refuse(validate20, instancePath+path64 + i21, 18);
+return refuse(validate20, instancePath+path62 + i20, 18);
 }
 }
 if(props1 !== true){
@@ -3479,134 +3437,134 @@ props1 = true;
 }
 }
 else if(tag1 === "ports"){
-const _errs356 = errors;
+const _errs352 = errors;
 if(true){
-if(isTable(data110)){
+if(isTable(data108)){
 let missing28;
-if(((data110.ask === undefined) && (missing28 = "ask")) || ((data110.ports === undefined) && (missing28 = "ports"))){
-return refuse(validate20, instancePath+path64 + i21, lacking(missing28));
+if(((data108.ask === undefined) && (missing28 = "ask")) || ((data108.ports === undefined) && (missing28 = "ports"))){
+return refuse(validate20, instancePath+path62 + i20, lacking(missing28));
 }
 else {
-const _errs358 = errors;
-for(const key29 in data110){
+const _errs354 = errors;
+for(const key29 in data108){
 if(!((key29 === "ask") || (key29 === "ports"))){
-return refuse(validate20, instancePath+path64 + i21, 0);
+return refuse(validate20, instancePath+path62 + i20, 0);
 break;
 }
 }
-if(_errs358 === errors){
-if(data110.ask !== undefined){
-let data140 = data110.ask;
-const _errs359 = errors;
-if(!isString(data140)){
-return refuse(validate20, instancePath+path64 + i21+path65, 1);
+if(_errs354 === errors){
+if(data108.ask !== undefined){
+let data138 = data108.ask;
+const _errs355 = errors;
+if(!isString(data138)){
+return refuse(validate20, instancePath+path62 + i20+path63, 1);
 }
-if("ports" !== data140){
-return refuse(validate20, instancePath+path64 + i21+path65, 2);
+if("ports" !== data138){
+return refuse(validate20, instancePath+path62 + i20+path63, 2);
 }
-var valid74 = _errs359 === errors;
+var valid73 = _errs355 === errors;
+}
+else {
+var valid73 = true;
+}
+if(valid73){
+if(data108.ports !== undefined){
+let data139 = data108.ports;
+const _errs357 = errors;
+if(true){
+if(isArray(data139)){
+if(data139.length > 256){
+return refuse(validate20, instancePath+path62 + i20+path78, 52);
 }
 else {
 var valid74 = true;
-}
-if(valid74){
-if(data110.ports !== undefined){
-let data141 = data110.ports;
-const _errs361 = errors;
+const len23 = data139.length;
+for(let i23=0; i23<len23; i23++){
+let data140 = data139[i23];
+const _errs359 = errors;
 if(true){
-if(isArray(data141)){
-if(data141.length > 256){
-return refuse(validate20, instancePath+path64 + i21+path80, 52);
+if(isTable(data140)){
+let missing29;
+if(((data140.transport === undefined) && (missing29 = "transport")) || ((data140.port === undefined) && (missing29 = "port"))){
+return refuse(validate20, instancePath+path62 + i20+path79 + i23, lacking(missing29));
+}
+else {
+const _errs361 = errors;
+for(const key30 in data140){
+if(!((key30 === "transport") || (key30 === "port"))){
+return refuse(validate20, instancePath+path62 + i20+path79 + i23, 0);
+break;
+}
+}
+if(_errs361 === errors){
+if(data140.transport !== undefined){
+let data141 = data140.transport;
+const _errs362 = errors;
+if(!isString(data141)){
+return refuse(validate20, instancePath+path62 + i20+path79 + i23+path80, 1);
+}
+if(!((data141 === "tcp") || (data141 === "udp"))){
+return refuse(validate20, instancePath+path62 + i20+path79 + i23+path80, 50);
+}
+var valid75 = _errs362 === errors;
 }
 else {
 var valid75 = true;
-const len24 = data141.length;
-for(let i24=0; i24<len24; i24++){
-let data142 = data141[i24];
-const _errs363 = errors;
-if(true){
-if(isTable(data142)){
-let missing29;
-if(((data142.transport === undefined) && (missing29 = "transport")) || ((data142.port === undefined) && (missing29 = "port"))){
-return refuse(validate20, instancePath+path64 + i21+path81 + i24, lacking(missing29));
+}
+if(valid75){
+if(data140.port !== undefined){
+let data142 = data140.port;
+const _errs364 = errors;
+if(!(isInteger(data142))){
+return refuse(validate20, instancePath+path62 + i20+path79 + i23+path64, 3);
+}
+if(errors === _errs364){
+if(isNumber(data142)){
+if(data142 > 65535 || isNaN(data142)){
+return refuse(validate20, instancePath+path62 + i20+path79 + i23+path64, 44);
 }
 else {
-const _errs365 = errors;
-for(const key30 in data142){
-if(!((key30 === "transport") || (key30 === "port"))){
-return refuse(validate20, instancePath+path64 + i21+path81 + i24, 0);
-break;
+if(data142 < 1 || isNaN(data142)){
+return refuse(validate20, instancePath+path62 + i20+path79 + i23+path64, 5);
 }
 }
-if(_errs365 === errors){
-if(data142.transport !== undefined){
-let data143 = data142.transport;
-const _errs366 = errors;
-if(!isString(data143)){
-return refuse(validate20, instancePath+path64 + i21+path81 + i24+path82, 1);
 }
-if(!((data143 === "tcp") || (data143 === "udp"))){
-return refuse(validate20, instancePath+path64 + i21+path81 + i24+path82, 50);
 }
-var valid76 = _errs366 === errors;
+var valid75 = _errs364 === errors;
 }
 else {
-var valid76 = true;
-}
-if(valid76){
-if(data142.port !== undefined){
-let data144 = data142.port;
-const _errs368 = errors;
-if(!(isInteger(data144))){
-return refuse(validate20, instancePath+path64 + i21+path81 + i24+path66, 3);
-}
-if(errors === _errs368){
-if(isNumber(data144)){
-if(data144 > 65535 || isNaN(data144)){
-return refuse(validate20, instancePath+path64 + i21+path81 + i24+path66, 44);
-}
-else {
-if(data144 < 1 || isNaN(data144)){
-return refuse(validate20, instancePath+path64 + i21+path81 + i24+path66, 5);
-}
-}
-}
-}
-var valid76 = _errs368 === errors;
-}
-else {
-var valid76 = true;
+var valid75 = true;
 }
 }
 }
 }
 }
 else {
-return refuse(validate20, instancePath+path64 + i21+path81 + i24, 18);
+return refuse(validate20, instancePath+path62 + i20+path79 + i23, 18);
 }
 }
-var valid75 = _errs363 === errors;
-if(!valid75){
+var valid74 = _errs359 === errors;
+if(!valid74){
 break;
 }
 }
 }
 }
 else {
-return refuse(validate20, instancePath+path64 + i21+path80, 14);
+return refuse(validate20, instancePath+path62 + i20+path78, 14);
 }
 }
-var valid74 = _errs361 === errors;
-}
-else {
-var valid74 = true;
-}
-}
-}
-}
+var valid73 = _errs357 === errors;
 }
 else {
-return refuse(validate20, instancePath+path64 + i21, 18);
+var valid73 = true;
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+path62 + i20, 18);
 }
 }
 if(props1 !== true){
@@ -3614,89 +3572,89 @@ props1 = true;
 }
 }
 else if(tag1 === "lookup"){
-const _errs370 = errors;
+const _errs366 = errors;
 if(true){
-if(isTable(data110)){
-if(data110.timeoutMs === undefined){
-data110.timeoutMs = 5000;
+if(isTable(data108)){
+if(data108.timeoutMs === undefined){
+data108.timeoutMs = 5000;
 }
 let missing30;
-if(((data110.ask === undefined) && (missing30 = "ask")) || ((data110.name === undefined) && (missing30 = "name"))){
-return refuse(validate20, instancePath+path64 + i21, lacking(missing30));
+if(((data108.ask === undefined) && (missing30 = "ask")) || ((data108.name === undefined) && (missing30 = "name"))){
+return refuse(validate20, instancePath+path62 + i20, lacking(missing30));
 }
 else {
-const _errs372 = errors;
-for(const key31 in data110){
+const _errs368 = errors;
+for(const key31 in data108){
 if(!(((key31 === "ask") || (key31 === "name")) || (key31 === "timeoutMs"))){
-return refuse(validate20, instancePath+path64 + i21, 0);
+return refuse(validate20, instancePath+path62 + i20, 0);
 break;
 }
 }
-if(_errs372 === errors){
-if(data110.ask !== undefined){
-let data145 = data110.ask;
-const _errs373 = errors;
-if(!isString(data145)){
-return refuse(validate20, instancePath+path64 + i21+path65, 1);
+if(_errs368 === errors){
+if(data108.ask !== undefined){
+let data143 = data108.ask;
+const _errs369 = errors;
+if(!isString(data143)){
+return refuse(validate20, instancePath+path62 + i20+path63, 1);
 }
-if("lookup" !== data145){
-return refuse(validate20, instancePath+path64 + i21+path65, 2);
+if("lookup" !== data143){
+return refuse(validate20, instancePath+path62 + i20+path63, 2);
 }
-var valid78 = _errs373 === errors;
+var valid77 = _errs369 === errors;
 }
 else {
-var valid78 = true;
+var valid77 = true;
 }
-if(valid78){
-if(data110.name !== undefined){
-let data146 = data110.name;
-const _errs375 = errors;
+if(valid77){
+if(data108.name !== undefined){
+let data144 = data108.name;
+const _errs371 = errors;
 if(true){
-if(isString(data146)){
-if(isLonger(data146, 253)){
-return refuse(validate20, instancePath+path64 + i21+path22, 54);
+if(isString(data144)){
+if(isLonger(data144, 253)){
+return refuse(validate20, instancePath+path62 + i20+path22, 54);
 }
 else {
-if(data146.length < 1){
-return refuse(validate20, instancePath+path64 + i21+path22, 21);
-}
-}
-}
-else {
-return refuse(validate20, instancePath+path64 + i21+path22, 1);
-}
-}
-var valid78 = _errs375 === errors;
-}
-else {
-var valid78 = true;
-}
-if(valid78){
-let data147 = data110.timeoutMs;
-const _errs377 = errors;
-if(!(isInteger(data147))){
-return refuse(validate20, instancePath+path64 + i21+path67, 3);
-}
-if(errors === _errs377){
-if(isNumber(data147)){
-if(data147 > 60000 || isNaN(data147)){
-return refuse(validate20, instancePath+path64 + i21+path67, 45);
-}
-else {
-if(data147 < 100 || isNaN(data147)){
-return refuse(validate20, instancePath+path64 + i21+path67, 46);
-}
-}
-}
-}
-var valid78 = _errs377 === errors;
-}
-}
+if(data144.length < 1){
+return refuse(validate20, instancePath+path62 + i20+path22, 21);
 }
 }
 }
 else {
-return refuse(validate20, instancePath+path64 + i21, 18);
+return refuse(validate20, instancePath+path62 + i20+path22, 1);
+}
+}
+var valid77 = _errs371 === errors;
+}
+else {
+var valid77 = true;
+}
+if(valid77){
+let data145 = data108.timeoutMs;
+const _errs373 = errors;
+if(!(isInteger(data145))){
+return refuse(validate20, instancePath+path62 + i20+path65, 3);
+}
+if(errors === _errs373){
+if(isNumber(data145)){
+if(data145 > 60000 || isNaN(data145)){
+return refuse(validate20, instancePath+path62 + i20+path65, 45);
+}
+else {
+if(data145 < 100 || isNaN(data145)){
+return refuse(validate20, instancePath+path62 + i20+path65, 46);
+}
+}
+}
+}
+var valid77 = _errs373 === errors;
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+path62 + i20, 18);
 }
 }
 if(props1 !== true){
@@ -3704,98 +3662,98 @@ props1 = true;
 }
 }
 else if(tag1 === "listen"){
-const _errs379 = errors;
+const _errs375 = errors;
 if(true){
-if(isTable(data110)){
+if(isTable(data108)){
 let missing31;
-if(((((data110.ask === undefined) && (missing31 = "ask")) || ((data110.transport === undefined) && (missing31 = "transport"))) || ((data110.port === undefined) && (missing31 = "port"))) || ((data110.forMs === undefined) && (missing31 = "forMs"))){
-return refuse(validate20, instancePath+path64 + i21, lacking(missing31));
+if(((((data108.ask === undefined) && (missing31 = "ask")) || ((data108.transport === undefined) && (missing31 = "transport"))) || ((data108.port === undefined) && (missing31 = "port"))) || ((data108.forMs === undefined) && (missing31 = "forMs"))){
+return refuse(validate20, instancePath+path62 + i20, lacking(missing31));
 }
 else {
-const _errs381 = errors;
-for(const key32 in data110){
+const _errs377 = errors;
+for(const key32 in data108){
 if(!((((key32 === "ask") || (key32 === "transport")) || (key32 === "port")) || (key32 === "forMs"))){
-return refuse(validate20, instancePath+path64 + i21, 0);
+return refuse(validate20, instancePath+path62 + i20, 0);
 break;
 }
 }
-if(_errs381 === errors){
-if(data110.ask !== undefined){
-let data148 = data110.ask;
+if(_errs377 === errors){
+if(data108.ask !== undefined){
+let data146 = data108.ask;
+const _errs378 = errors;
+if(!isString(data146)){
+return refuse(validate20, instancePath+path62 + i20+path63, 1);
+}
+if("listen" !== data146){
+return refuse(validate20, instancePath+path62 + i20+path63, 2);
+}
+var valid79 = _errs378 === errors;
+}
+else {
+var valid79 = true;
+}
+if(valid79){
+if(data108.transport !== undefined){
+let data147 = data108.transport;
+const _errs380 = errors;
+if(!isString(data147)){
+return refuse(validate20, instancePath+path62 + i20+path80, 1);
+}
+if(!((data147 === "tcp") || (data147 === "udp"))){
+return refuse(validate20, instancePath+path62 + i20+path80, 50);
+}
+var valid79 = _errs380 === errors;
+}
+else {
+var valid79 = true;
+}
+if(valid79){
+if(data108.port !== undefined){
+let data148 = data108.port;
 const _errs382 = errors;
-if(!isString(data148)){
-return refuse(validate20, instancePath+path64 + i21+path65, 1);
+if(!(isInteger(data148))){
+return refuse(validate20, instancePath+path62 + i20+path64, 3);
 }
-if("listen" !== data148){
-return refuse(validate20, instancePath+path64 + i21+path65, 2);
-}
-var valid80 = _errs382 === errors;
+if(errors === _errs382){
+if(isNumber(data148)){
+if(data148 > 65535 || isNaN(data148)){
+return refuse(validate20, instancePath+path62 + i20+path64, 44);
 }
 else {
-var valid80 = true;
+if(data148 < 1 || isNaN(data148)){
+return refuse(validate20, instancePath+path62 + i20+path64, 5);
 }
-if(valid80){
-if(data110.transport !== undefined){
-let data149 = data110.transport;
+}
+}
+}
+var valid79 = _errs382 === errors;
+}
+else {
+var valid79 = true;
+}
+if(valid79){
+if(data108.forMs !== undefined){
+let data149 = data108.forMs;
 const _errs384 = errors;
-if(!isString(data149)){
-return refuse(validate20, instancePath+path64 + i21+path82, 1);
+if(!(isInteger(data149))){
+return refuse(validate20, instancePath+path62 + i20+path81, 3);
 }
-if(!((data149 === "tcp") || (data149 === "udp"))){
-return refuse(validate20, instancePath+path64 + i21+path82, 50);
-}
-var valid80 = _errs384 === errors;
-}
-else {
-var valid80 = true;
-}
-if(valid80){
-if(data110.port !== undefined){
-let data150 = data110.port;
-const _errs386 = errors;
-if(!(isInteger(data150))){
-return refuse(validate20, instancePath+path64 + i21+path66, 3);
-}
-if(errors === _errs386){
-if(isNumber(data150)){
-if(data150 > 65535 || isNaN(data150)){
-return refuse(validate20, instancePath+path64 + i21+path66, 44);
+if(errors === _errs384){
+if(isNumber(data149)){
+if(data149 > 60000 || isNaN(data149)){
+return refuse(validate20, instancePath+path62 + i20+path81, 45);
 }
 else {
-if(data150 < 1 || isNaN(data150)){
-return refuse(validate20, instancePath+path64 + i21+path66, 5);
+if(data149 < 100 || isNaN(data149)){
+return refuse(validate20, instancePath+path62 + i20+path81, 46);
 }
 }
 }
 }
-var valid80 = _errs386 === errors;
-}
-else {
-var valid80 = true;
-}
-if(valid80){
-if(data110.forMs !== undefined){
-let data151 = data110.forMs;
-const _errs388 = errors;
-if(!(isInteger(data151))){
-return refuse(validate20, instancePath+path64 + i21+path83, 3);
-}
-if(errors === _errs388){
-if(isNumber(data151)){
-if(data151 > 60000 || isNaN(data151)){
-return refuse(validate20, instancePath+path64 + i21+path83, 45);
+var valid79 = _errs384 === errors;
 }
 else {
-if(data151 < 100 || isNaN(data151)){
-return refuse(validate20, instancePath+path64 + i21+path83, 46);
-}
-}
-}
-}
-var valid80 = _errs388 === errors;
-}
-else {
-var valid80 = true;
+var valid79 = true;
 }
 }
 }
@@ -3804,7 +3762,7 @@ var valid80 = true;
 }
 }
 else {
-return refuse(validate20, instancePath+path64 + i21, 18);
+return refuse(validate20, instancePath+path62 + i20, 18);
 }
 }
 if(props1 !== true){
@@ -3812,101 +3770,101 @@ props1 = true;
 }
 }
 else if(tag1 === "udp"){
-const _errs390 = errors;
+const _errs386 = errors;
 if(true){
-if(isTable(data110)){
-if(data110.timeoutMs === undefined){
-data110.timeoutMs = 5000;
+if(isTable(data108)){
+if(data108.timeoutMs === undefined){
+data108.timeoutMs = 5000;
 }
 let missing32;
-if((((data110.ask === undefined) && (missing32 = "ask")) || ((data110.host === undefined) && (missing32 = "host"))) || ((data110.port === undefined) && (missing32 = "port"))){
-return refuse(validate20, instancePath+path64 + i21, lacking(missing32));
+if((((data108.ask === undefined) && (missing32 = "ask")) || ((data108.host === undefined) && (missing32 = "host"))) || ((data108.port === undefined) && (missing32 = "port"))){
+return refuse(validate20, instancePath+path62 + i20, lacking(missing32));
 }
 else {
-const _errs392 = errors;
-for(const key33 in data110){
+const _errs388 = errors;
+for(const key33 in data108){
 if(!((((key33 === "ask") || (key33 === "host")) || (key33 === "port")) || (key33 === "timeoutMs"))){
-return refuse(validate20, instancePath+path64 + i21, 0);
+return refuse(validate20, instancePath+path62 + i20, 0);
 break;
 }
 }
-if(_errs392 === errors){
-if(data110.ask !== undefined){
-let data152 = data110.ask;
-const _errs393 = errors;
-if(!isString(data152)){
-return refuse(validate20, instancePath+path64 + i21+path65, 1);
+if(_errs388 === errors){
+if(data108.ask !== undefined){
+let data150 = data108.ask;
+const _errs389 = errors;
+if(!isString(data150)){
+return refuse(validate20, instancePath+path62 + i20+path63, 1);
 }
-if("udp" !== data152){
-return refuse(validate20, instancePath+path64 + i21+path65, 2);
+if("udp" !== data150){
+return refuse(validate20, instancePath+path62 + i20+path63, 2);
 }
-var valid82 = _errs393 === errors;
+var valid81 = _errs389 === errors;
 }
 else {
-var valid82 = true;
+var valid81 = true;
 }
-if(valid82){
-if(data110.host !== undefined){
-let data153 = data110.host;
-const _errs395 = errors;
+if(valid81){
+if(data108.host !== undefined){
+let data151 = data108.host;
+const _errs391 = errors;
 if(true){
-if(isString(data153)){
-if(isLonger(data153, 255)){
-return refuse(validate20, instancePath+path64 + i21+path2, 43);
+if(isString(data151)){
+if(isLonger(data151, 255)){
+return refuse(validate20, instancePath+path62 + i20+path2, 43);
 }
 }
 else {
-return refuse(validate20, instancePath+path64 + i21+path2, 1);
+return refuse(validate20, instancePath+path62 + i20+path2, 1);
 }
 }
-var valid82 = _errs395 === errors;
-}
-else {
-var valid82 = true;
-}
-if(valid82){
-if(data110.port !== undefined){
-let data154 = data110.port;
-const _errs397 = errors;
-if(!(isInteger(data154))){
-return refuse(validate20, instancePath+path64 + i21+path66, 3);
-}
-if(errors === _errs397){
-if(isNumber(data154)){
-if(data154 > 65535 || isNaN(data154)){
-return refuse(validate20, instancePath+path64 + i21+path66, 44);
+var valid81 = _errs391 === errors;
 }
 else {
-if(data154 < 1 || isNaN(data154)){
-return refuse(validate20, instancePath+path64 + i21+path66, 5);
+var valid81 = true;
 }
+if(valid81){
+if(data108.port !== undefined){
+let data152 = data108.port;
+const _errs393 = errors;
+if(!(isInteger(data152))){
+return refuse(validate20, instancePath+path62 + i20+path64, 3);
 }
-}
-}
-var valid82 = _errs397 === errors;
-}
-else {
-var valid82 = true;
-}
-if(valid82){
-let data155 = data110.timeoutMs;
-const _errs399 = errors;
-if(!(isInteger(data155))){
-return refuse(validate20, instancePath+path64 + i21+path67, 3);
-}
-if(errors === _errs399){
-if(isNumber(data155)){
-if(data155 > 60000 || isNaN(data155)){
-return refuse(validate20, instancePath+path64 + i21+path67, 45);
+if(errors === _errs393){
+if(isNumber(data152)){
+if(data152 > 65535 || isNaN(data152)){
+return refuse(validate20, instancePath+path62 + i20+path64, 44);
 }
 else {
-if(data155 < 100 || isNaN(data155)){
-return refuse(validate20, instancePath+path64 + i21+path67, 46);
+if(data152 < 1 || isNaN(data152)){
+return refuse(validate20, instancePath+path62 + i20+path64, 5);
 }
 }
 }
 }
-var valid82 = _errs399 === errors;
+var valid81 = _errs393 === errors;
+}
+else {
+var valid81 = true;
+}
+if(valid81){
+let data153 = data108.timeoutMs;
+const _errs395 = errors;
+if(!(isInteger(data153))){
+return refuse(validate20, instancePath+path62 + i20+path65, 3);
+}
+if(errors === _errs395){
+if(isNumber(data153)){
+if(data153 > 60000 || isNaN(data153)){
+return refuse(validate20, instancePath+path62 + i20+path65, 45);
+}
+else {
+if(data153 < 100 || isNaN(data153)){
+return refuse(validate20, instancePath+path62 + i20+path65, 46);
+}
+}
+}
+}
+var valid81 = _errs395 === errors;
 }
 }
 }
@@ -3914,7 +3872,7 @@ var valid82 = _errs399 === errors;
 }
 }
 else {
-return refuse(validate20, instancePath+path64 + i21, 18);
+return refuse(validate20, instancePath+path62 + i20, 18);
 }
 }
 if(props1 !== true){
@@ -3922,78 +3880,78 @@ props1 = true;
 }
 }
 else if(tag1 === "processes"){
-const _errs401 = errors;
+const _errs397 = errors;
 if(true){
-if(isTable(data110)){
+if(isTable(data108)){
 let missing33;
-if((data110.ask === undefined) && (missing33 = "ask")){
-return refuse(validate20, instancePath+path64 + i21, lacking(missing33));
+if((data108.ask === undefined) && (missing33 = "ask")){
+return refuse(validate20, instancePath+path62 + i20, lacking(missing33));
 }
 else {
-const _errs403 = errors;
-for(const key34 in data110){
+const _errs399 = errors;
+for(const key34 in data108){
 if(!(((key34 === "ask") || (key34 === "name")) || (key34 === "arguments"))){
-return refuse(validate20, instancePath+path64 + i21, 0);
+return refuse(validate20, instancePath+path62 + i20, 0);
 break;
 }
 }
-if(_errs403 === errors){
-if(data110.ask !== undefined){
-let data156 = data110.ask;
-const _errs404 = errors;
-if(!isString(data156)){
-return refuse(validate20, instancePath+path64 + i21+path65, 1);
+if(_errs399 === errors){
+if(data108.ask !== undefined){
+let data154 = data108.ask;
+const _errs400 = errors;
+if(!isString(data154)){
+return refuse(validate20, instancePath+path62 + i20+path63, 1);
 }
-if("processes" !== data156){
-return refuse(validate20, instancePath+path64 + i21+path65, 2);
+if("processes" !== data154){
+return refuse(validate20, instancePath+path62 + i20+path63, 2);
 }
-var valid84 = _errs404 === errors;
+var valid83 = _errs400 === errors;
 }
 else {
-var valid84 = true;
+var valid83 = true;
 }
-if(valid84){
-if(data110.name !== undefined){
-let data157 = data110.name;
-const _errs406 = errors;
+if(valid83){
+if(data108.name !== undefined){
+let data155 = data108.name;
+const _errs402 = errors;
 if(true){
-if(isString(data157)){
-if(isLonger(data157, 256)){
-return refuse(validate20, instancePath+path64 + i21+path22, 51);
+if(isString(data155)){
+if(isLonger(data155, 256)){
+return refuse(validate20, instancePath+path62 + i20+path22, 51);
 }
 else {
-if(data157.length < 1){
-return refuse(validate20, instancePath+path64 + i21+path22, 21);
-}
-}
-}
-else {
-return refuse(validate20, instancePath+path64 + i21+path22, 1);
-}
-}
-var valid84 = _errs406 === errors;
-}
-else {
-var valid84 = true;
-}
-if(valid84){
-if(data110.arguments !== undefined){
-const _errs408 = errors;
-if(typeof data110.arguments !== "boolean"){
-return refuse(validate20, instancePath+path64 + i21+"/arguments", 28);
-}
-var valid84 = _errs408 === errors;
-}
-else {
-var valid84 = true;
-}
-}
-}
+if(data155.length < 1){
+return refuse(validate20, instancePath+path62 + i20+path22, 21);
 }
 }
 }
 else {
-return refuse(validate20, instancePath+path64 + i21, 18);
+return refuse(validate20, instancePath+path62 + i20+path22, 1);
+}
+}
+var valid83 = _errs402 === errors;
+}
+else {
+var valid83 = true;
+}
+if(valid83){
+if(data108.arguments !== undefined){
+const _errs404 = errors;
+if(typeof data108.arguments !== "boolean"){
+return refuse(validate20, instancePath+path62 + i20+"/arguments", 28);
+}
+var valid83 = _errs404 === errors;
+}
+else {
+var valid83 = true;
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+path62 + i20, 18);
 }
 }
 if(props1 !== true){
@@ -4001,66 +3959,66 @@ props1 = true;
 }
 }
 else if(tag1 === "sockets"){
-const _errs410 = errors;
+const _errs406 = errors;
 if(true){
-if(isTable(data110)){
+if(isTable(data108)){
 let missing34;
-if((data110.ask === undefined) && (missing34 = "ask")){
-return refuse(validate20, instancePath+path64 + i21, lacking(missing34));
+if((data108.ask === undefined) && (missing34 = "ask")){
+return refuse(validate20, instancePath+path62 + i20, lacking(missing34));
 }
 else {
-const _errs412 = errors;
-for(const key35 in data110){
+const _errs408 = errors;
+for(const key35 in data108){
 if(!((key35 === "ask") || (key35 === "port"))){
-return refuse(validate20, instancePath+path64 + i21, 0);
+return refuse(validate20, instancePath+path62 + i20, 0);
 break;
 }
 }
-if(_errs412 === errors){
-if(data110.ask !== undefined){
-let data159 = data110.ask;
-const _errs413 = errors;
-if(!isString(data159)){
-return refuse(validate20, instancePath+path64 + i21+path65, 1);
+if(_errs408 === errors){
+if(data108.ask !== undefined){
+let data157 = data108.ask;
+const _errs409 = errors;
+if(!isString(data157)){
+return refuse(validate20, instancePath+path62 + i20+path63, 1);
 }
-if("sockets" !== data159){
-return refuse(validate20, instancePath+path64 + i21+path65, 2);
+if("sockets" !== data157){
+return refuse(validate20, instancePath+path62 + i20+path63, 2);
 }
-var valid86 = _errs413 === errors;
-}
-else {
-var valid86 = true;
-}
-if(valid86){
-if(data110.port !== undefined){
-let data160 = data110.port;
-const _errs415 = errors;
-if(!(isInteger(data160))){
-return refuse(validate20, instancePath+path64 + i21+path66, 3);
-}
-if(errors === _errs415){
-if(isNumber(data160)){
-if(data160 > 65535 || isNaN(data160)){
-return refuse(validate20, instancePath+path64 + i21+path66, 44);
+var valid85 = _errs409 === errors;
 }
 else {
-if(data160 < 1 || isNaN(data160)){
-return refuse(validate20, instancePath+path64 + i21+path66, 5);
+var valid85 = true;
 }
+if(valid85){
+if(data108.port !== undefined){
+let data158 = data108.port;
+const _errs411 = errors;
+if(!(isInteger(data158))){
+return refuse(validate20, instancePath+path62 + i20+path64, 3);
 }
-}
-}
-var valid86 = _errs415 === errors;
+if(errors === _errs411){
+if(isNumber(data158)){
+if(data158 > 65535 || isNaN(data158)){
+return refuse(validate20, instancePath+path62 + i20+path64, 44);
 }
 else {
-var valid86 = true;
+if(data158 < 1 || isNaN(data158)){
+return refuse(validate20, instancePath+path62 + i20+path64, 5);
+}
+}
+}
+}
+var valid85 = _errs411 === errors;
+}
+else {
+var valid85 = true;
 }
 }
 }
 }
 }
 else {
-return refuse(validate20, instancePath+path64 + i21, 18);
+return refuse(validate20, instancePath+path62 + i20, 18);
 }
 }
 if(props1 !== true){
@@ -4068,130 +4026,130 @@ props1 = true;
 }
 }
 else if(tag1 === "journal"){
-const _errs417 = errors;
+const _errs413 = errors;
 if(true){
-if(isTable(data110)){
-if(data110.timeoutMs === undefined){
-data110.timeoutMs = 5000;
+if(isTable(data108)){
+if(data108.timeoutMs === undefined){
+data108.timeoutMs = 5000;
 }
 let missing35;
-if((((data110.ask === undefined) && (missing35 = "ask")) || ((data110.unit === undefined) && (missing35 = "unit"))) || ((data110.lines === undefined) && (missing35 = "lines"))){
-return refuse(validate20, instancePath+path64 + i21, lacking(missing35));
+if((((data108.ask === undefined) && (missing35 = "ask")) || ((data108.unit === undefined) && (missing35 = "unit"))) || ((data108.lines === undefined) && (missing35 = "lines"))){
+return refuse(validate20, instancePath+path62 + i20, lacking(missing35));
 }
 else {
-const _errs419 = errors;
-for(const key36 in data110){
+const _errs415 = errors;
+for(const key36 in data108){
 if(!(((((key36 === "ask") || (key36 === "unit")) || (key36 === "lines")) || (key36 === "withinMs")) || (key36 === "timeoutMs"))){
-return refuse(validate20, instancePath+path64 + i21, 0);
+return refuse(validate20, instancePath+path62 + i20, 0);
 break;
 }
 }
-if(_errs419 === errors){
-if(data110.ask !== undefined){
-let data161 = data110.ask;
-const _errs420 = errors;
-if(!isString(data161)){
-return refuse(validate20, instancePath+path64 + i21+path65, 1);
+if(_errs415 === errors){
+if(data108.ask !== undefined){
+let data159 = data108.ask;
+const _errs416 = errors;
+if(!isString(data159)){
+return refuse(validate20, instancePath+path62 + i20+path63, 1);
 }
-if("journal" !== data161){
-return refuse(validate20, instancePath+path64 + i21+path65, 2);
+if("journal" !== data159){
+return refuse(validate20, instancePath+path62 + i20+path63, 2);
 }
-var valid88 = _errs420 === errors;
+var valid87 = _errs416 === errors;
 }
 else {
-var valid88 = true;
+var valid87 = true;
 }
-if(valid88){
-if(data110.unit !== undefined){
-let data162 = data110.unit;
-const _errs422 = errors;
+if(valid87){
+if(data108.unit !== undefined){
+let data160 = data108.unit;
+const _errs418 = errors;
 if(true){
-if(isString(data162)){
-if(isLonger(data162, 256)){
-return refuse(validate20, instancePath+path64 + i21+path84, 51);
+if(isString(data160)){
+if(isLonger(data160, 256)){
+return refuse(validate20, instancePath+path62 + i20+path82, 51);
 }
 else {
-if(data162.length < 1){
-return refuse(validate20, instancePath+path64 + i21+path84, 21);
+if(data160.length < 1){
+return refuse(validate20, instancePath+path62 + i20+path82, 21);
 }
 }
 }
 else {
-return refuse(validate20, instancePath+path64 + i21+path84, 1);
+return refuse(validate20, instancePath+path62 + i20+path82, 1);
 }
 }
-var valid88 = _errs422 === errors;
+var valid87 = _errs418 === errors;
 }
 else {
-var valid88 = true;
+var valid87 = true;
 }
-if(valid88){
-if(data110.lines !== undefined){
-let data163 = data110.lines;
+if(valid87){
+if(data108.lines !== undefined){
+let data161 = data108.lines;
+const _errs420 = errors;
+if(!(isInteger(data161))){
+return refuse(validate20, instancePath+path62 + i20+path83, 3);
+}
+if(errors === _errs420){
+if(isNumber(data161)){
+if(data161 > 1000 || isNaN(data161)){
+return refuse(validate20, instancePath+path62 + i20+path83, 55);
+}
+else {
+if(data161 < 1 || isNaN(data161)){
+return refuse(validate20, instancePath+path62 + i20+path83, 5);
+}
+}
+}
+}
+var valid87 = _errs420 === errors;
+}
+else {
+var valid87 = true;
+}
+if(valid87){
+if(data108.withinMs !== undefined){
+let data162 = data108.withinMs;
+const _errs422 = errors;
+if(!(isInteger(data162))){
+return refuse(validate20, instancePath+path62 + i20+path84, 3);
+}
+if(errors === _errs422){
+if(isNumber(data162)){
+if(data162 > 9007199254740991 || isNaN(data162)){
+return refuse(validate20, instancePath+path62 + i20+path84, 4);
+}
+else {
+if(data162 < 1000 || isNaN(data162)){
+return refuse(validate20, instancePath+path62 + i20+path84, 16);
+}
+}
+}
+}
+var valid87 = _errs422 === errors;
+}
+else {
+var valid87 = true;
+}
+if(valid87){
+let data163 = data108.timeoutMs;
 const _errs424 = errors;
 if(!(isInteger(data163))){
-return refuse(validate20, instancePath+path64 + i21+path85, 3);
+return refuse(validate20, instancePath+path62 + i20+path65, 3);
 }
 if(errors === _errs424){
 if(isNumber(data163)){
-if(data163 > 1000 || isNaN(data163)){
-return refuse(validate20, instancePath+path64 + i21+path85, 55);
+if(data163 > 60000 || isNaN(data163)){
+return refuse(validate20, instancePath+path62 + i20+path65, 45);
 }
 else {
-if(data163 < 1 || isNaN(data163)){
-return refuse(validate20, instancePath+path64 + i21+path85, 5);
+if(data163 < 100 || isNaN(data163)){
+return refuse(validate20, instancePath+path62 + i20+path65, 46);
 }
 }
 }
 }
-var valid88 = _errs424 === errors;
-}
-else {
-var valid88 = true;
-}
-if(valid88){
-if(data110.withinMs !== undefined){
-let data164 = data110.withinMs;
-const _errs426 = errors;
-if(!(isInteger(data164))){
-return refuse(validate20, instancePath+path64 + i21+path86, 3);
-}
-if(errors === _errs426){
-if(isNumber(data164)){
-if(data164 > 9007199254740991 || isNaN(data164)){
-return refuse(validate20, instancePath+path64 + i21+path86, 4);
-}
-else {
-if(data164 < 1000 || isNaN(data164)){
-return refuse(validate20, instancePath+path64 + i21+path86, 16);
-}
-}
-}
-}
-var valid88 = _errs426 === errors;
-}
-else {
-var valid88 = true;
-}
-if(valid88){
-let data165 = data110.timeoutMs;
-const _errs428 = errors;
-if(!(isInteger(data165))){
-return refuse(validate20, instancePath+path64 + i21+path67, 3);
-}
-if(errors === _errs428){
-if(isNumber(data165)){
-if(data165 > 60000 || isNaN(data165)){
-return refuse(validate20, instancePath+path64 + i21+path67, 45);
-}
-else {
-if(data165 < 100 || isNaN(data165)){
-return refuse(validate20, instancePath+path64 + i21+path67, 46);
-}
-}
-}
-}
-var valid88 = _errs428 === errors;
+var valid87 = _errs424 === errors;
 }
 }
 }
@@ -4200,7 +4158,7 @@ var valid88 = _errs428 === errors;
 }
 }
 else {
-return refuse(validate20, instancePath+path64 + i21, 18);
+return refuse(validate20, instancePath+path62 + i20, 18);
 }
 }
 if(props1 !== true){
@@ -4208,128 +4166,128 @@ props1 = true;
 }
 }
 else if(tag1 === "health"){
-const _errs430 = errors;
+const _errs426 = errors;
 if(true){
-if(isTable(data110)){
-if(data110.timeoutMs === undefined){
-data110.timeoutMs = 5000;
+if(isTable(data108)){
+if(data108.timeoutMs === undefined){
+data108.timeoutMs = 5000;
 }
 let missing36;
-if(((data110.ask === undefined) && (missing36 = "ask")) || ((data110.withinMs === undefined) && (missing36 = "withinMs"))){
-return refuse(validate20, instancePath+path64 + i21, lacking(missing36));
+if(((data108.ask === undefined) && (missing36 = "ask")) || ((data108.withinMs === undefined) && (missing36 = "withinMs"))){
+return refuse(validate20, instancePath+path62 + i20, lacking(missing36));
 }
 else {
-const _errs432 = errors;
-for(const key37 in data110){
+const _errs428 = errors;
+for(const key37 in data108){
 if(!((((key37 === "ask") || (key37 === "units")) || (key37 === "withinMs")) || (key37 === "timeoutMs"))){
-return refuse(validate20, instancePath+path64 + i21, 0);
+return refuse(validate20, instancePath+path62 + i20, 0);
 break;
 }
 }
-if(_errs432 === errors){
-if(data110.ask !== undefined){
-let data166 = data110.ask;
-const _errs433 = errors;
-if(!isString(data166)){
-return refuse(validate20, instancePath+path64 + i21+path65, 1);
+if(_errs428 === errors){
+if(data108.ask !== undefined){
+let data164 = data108.ask;
+const _errs429 = errors;
+if(!isString(data164)){
+return refuse(validate20, instancePath+path62 + i20+path63, 1);
 }
-if("health" !== data166){
-return refuse(validate20, instancePath+path64 + i21+path65, 2);
+if("health" !== data164){
+return refuse(validate20, instancePath+path62 + i20+path63, 2);
+}
+var valid89 = _errs429 === errors;
+}
+else {
+var valid89 = true;
+}
+if(valid89){
+if(data108.units !== undefined){
+let data165 = data108.units;
+const _errs431 = errors;
+if(true){
+if(isArray(data165)){
+if(data165.length > 256){
+return refuse(validate20, instancePath+path62 + i20+path85, 52);
+}
+else {
+var valid90 = true;
+const len24 = data165.length;
+for(let i24=0; i24<len24; i24++){
+let data166 = data165[i24];
+const _errs433 = errors;
+if(true){
+if(isString(data166)){
+if(isLonger(data166, 256)){
+return refuse(validate20, instancePath+path62 + i20+path86 + i24, 51);
+}
+else {
+if(data166.length < 1){
+return refuse(validate20, instancePath+path62 + i20+path86 + i24, 21);
+}
+}
+}
+else {
+return refuse(validate20, instancePath+path62 + i20+path86 + i24, 1);
+}
 }
 var valid90 = _errs433 === errors;
-}
-else {
-var valid90 = true;
-}
-if(valid90){
-if(data110.units !== undefined){
-let data167 = data110.units;
-const _errs435 = errors;
-if(true){
-if(isArray(data167)){
-if(data167.length > 256){
-return refuse(validate20, instancePath+path64 + i21+path87, 52);
-}
-else {
-var valid91 = true;
-const len25 = data167.length;
-for(let i25=0; i25<len25; i25++){
-let data168 = data167[i25];
-const _errs437 = errors;
-if(true){
-if(isString(data168)){
-if(isLonger(data168, 256)){
-return refuse(validate20, instancePath+path64 + i21+path88 + i25, 51);
-}
-else {
-if(data168.length < 1){
-return refuse(validate20, instancePath+path64 + i21+path88 + i25, 21);
-}
-}
-}
-else {
-return refuse(validate20, instancePath+path64 + i21+path88 + i25, 1);
-}
-}
-var valid91 = _errs437 === errors;
-if(!valid91){
+if(!valid90){
 break;
 }
 }
 }
 }
 else {
-return refuse(validate20, instancePath+path64 + i21+path87, 14);
+return refuse(validate20, instancePath+path62 + i20+path85, 14);
 }
 }
-var valid90 = _errs435 === errors;
-}
-else {
-var valid90 = true;
-}
-if(valid90){
-if(data110.withinMs !== undefined){
-let data169 = data110.withinMs;
-const _errs439 = errors;
-if(!(isInteger(data169))){
-return refuse(validate20, instancePath+path64 + i21+path86, 3);
-}
-if(errors === _errs439){
-if(isNumber(data169)){
-if(data169 > 9007199254740991 || isNaN(data169)){
-return refuse(validate20, instancePath+path64 + i21+path86, 4);
+var valid89 = _errs431 === errors;
 }
 else {
-if(data169 < 1 || isNaN(data169)){
-return refuse(validate20, instancePath+path64 + i21+path86, 5);
+var valid89 = true;
 }
+if(valid89){
+if(data108.withinMs !== undefined){
+let data167 = data108.withinMs;
+const _errs435 = errors;
+if(!(isInteger(data167))){
+return refuse(validate20, instancePath+path62 + i20+path84, 3);
 }
-}
-}
-var valid90 = _errs439 === errors;
-}
-else {
-var valid90 = true;
-}
-if(valid90){
-let data170 = data110.timeoutMs;
-const _errs441 = errors;
-if(!(isInteger(data170))){
-return refuse(validate20, instancePath+path64 + i21+path67, 3);
-}
-if(errors === _errs441){
-if(isNumber(data170)){
-if(data170 > 60000 || isNaN(data170)){
-return refuse(validate20, instancePath+path64 + i21+path67, 45);
+if(errors === _errs435){
+if(isNumber(data167)){
+if(data167 > 9007199254740991 || isNaN(data167)){
+return refuse(validate20, instancePath+path62 + i20+path84, 4);
 }
 else {
-if(data170 < 100 || isNaN(data170)){
-return refuse(validate20, instancePath+path64 + i21+path67, 46);
+if(data167 < 1 || isNaN(data167)){
+return refuse(validate20, instancePath+path62 + i20+path84, 5);
 }
 }
 }
 }
-var valid90 = _errs441 === errors;
+var valid89 = _errs435 === errors;
+}
+else {
+var valid89 = true;
+}
+if(valid89){
+let data168 = data108.timeoutMs;
+const _errs437 = errors;
+if(!(isInteger(data168))){
+return refuse(validate20, instancePath+path62 + i20+path65, 3);
+}
+if(errors === _errs437){
+if(isNumber(data168)){
+if(data168 > 60000 || isNaN(data168)){
+return refuse(validate20, instancePath+path62 + i20+path65, 45);
+}
+else {
+if(data168 < 100 || isNaN(data168)){
+return refuse(validate20, instancePath+path62 + i20+path65, 46);
+}
+}
+}
+}
+var valid89 = _errs437 === errors;
 }
 }
 }
@@ -4337,7 +4295,7 @@ var valid90 = _errs441 === errors;
 }
 }
 else {
-return refuse(validate20, instancePath+path64 + i21, 18);
+return refuse(validate20, instancePath+path62 + i20, 18);
 }
 }
 if(props1 !== true){
@@ -4345,19 +4303,19 @@ props1 = true;
 }
 }
 else {
-return refuse(validate20, instancePath+path64 + i21, 56);
+return refuse(validate20, instancePath+path62 + i20, 56);
 }
 }
 else {
-return refuse(validate20, instancePath+path64 + i21, 57);
+return refuse(validate20, instancePath+path62 + i20, 57);
 }
 }
 else {
-return refuse(validate20, instancePath+path64 + i21, 18);
+return refuse(validate20, instancePath+path62 + i20, 18);
 }
 }
-var valid54 = _errs273 === errors;
-if(!valid54){
+var valid53 = _errs269 === errors;
+if(!valid53){
 break;
 }
 }
@@ -4365,116 +4323,116 @@ break;
 }
 }
 else {
-return refuse(validate20, instancePath+path63, 14);
+return refuse(validate20, instancePath+path61, 14);
 }
 }
-var valid53 = _errs271 === errors;
+var valid52 = _errs267 === errors;
 }
 else {
-var valid53 = true;
+var valid52 = true;
 }
-if(valid53){
+if(valid52){
 if(data.sealed !== undefined){
-let data171 = data.sealed;
-const _errs443 = errors;
+let data169 = data.sealed;
+const _errs439 = errors;
 if(true){
-if(isArray(data171)){
-if(data171.length > 200){
+if(isArray(data169)){
+if(data169.length > 200){
 return refuse(validate20, instancePath+path20, 23);
 }
 else {
-var valid92 = true;
-const len26 = data171.length;
-for(let i26=0; i26<len26; i26++){
-let data172 = data171[i26];
-const _errs445 = errors;
+var valid91 = true;
+const len25 = data169.length;
+for(let i25=0; i25<len25; i25++){
+let data170 = data169[i25];
+const _errs441 = errors;
 if(true){
-if(isTable(data172)){
+if(isTable(data170)){
 let missing37;
-if((((data172.name === undefined) && (missing37 = "name")) || ((data172.version === undefined) && (missing37 = "version"))) || ((data172.box === undefined) && (missing37 = "box"))){
-return refuse(validate20, instancePath+path21 + i26, lacking(missing37));
+if((((data170.name === undefined) && (missing37 = "name")) || ((data170.version === undefined) && (missing37 = "version"))) || ((data170.box === undefined) && (missing37 = "box"))){
+return refuse(validate20, instancePath+path21 + i25, lacking(missing37));
 }
 else {
-const _errs447 = errors;
-for(const key38 in data172){
+const _errs443 = errors;
+for(const key38 in data170){
 if(!(((key38 === "name") || (key38 === "version")) || (key38 === "box"))){
-return refuse(validate20, instancePath+path21 + i26, 0);
+return refuse(validate20, instancePath+path21 + i25, 0);
 break;
 }
 }
-if(_errs447 === errors){
-if(data172.name !== undefined){
-let data173 = data172.name;
+if(_errs443 === errors){
+if(data170.name !== undefined){
+let data171 = data170.name;
+const _errs444 = errors;
+if(true){
+if(isString(data171)){
+if(!pattern13.test(data171)){
+return refuse(validate20, instancePath+path21 + i25+path22, 24);
+}
+else {
+if(isLonger(data171, 200)){
+return refuse(validate20, instancePath+path21 + i25+path22, 25);
+}
+}
+}
+else {
+return refuse(validate20, instancePath+path21 + i25+path22, 1);
+}
+}
+var valid92 = _errs444 === errors;
+}
+else {
+var valid92 = true;
+}
+if(valid92){
+if(data170.version !== undefined){
+let data172 = data170.version;
+const _errs446 = errors;
+if(!(isInteger(data172))){
+return refuse(validate20, instancePath+path21 + i25+path23, 3);
+}
+if(errors === _errs446){
+if(isNumber(data172)){
+if(data172 > 9007199254740991 || isNaN(data172)){
+return refuse(validate20, instancePath+path21 + i25+path23, 4);
+}
+else {
+if(data172 < 1 || isNaN(data172)){
+return refuse(validate20, instancePath+path21 + i25+path23, 5);
+}
+}
+}
+}
+var valid92 = _errs446 === errors;
+}
+else {
+var valid92 = true;
+}
+if(valid92){
+if(data170.box !== undefined){
+let data173 = data170.box;
 const _errs448 = errors;
 if(true){
+if(errors === _errs448){
 if(isString(data173)){
-if(!pattern13.test(data173)){
-return refuse(validate20, instancePath+path21 + i26+path22, 24);
+if(!pattern14.test(data173)){
+return refuse(validate20, instancePath+path21 + i25+path24, 26);
 }
 else {
-if(isLonger(data173, 200)){
-return refuse(validate20, instancePath+path21 + i26+path22, 25);
-}
-}
-}
-else {
-return refuse(validate20, instancePath+path21 + i26+path22, 1);
-}
-}
-var valid93 = _errs448 === errors;
-}
-else {
-var valid93 = true;
-}
-if(valid93){
-if(data172.version !== undefined){
-let data174 = data172.version;
-const _errs450 = errors;
-if(!(isInteger(data174))){
-return refuse(validate20, instancePath+path21 + i26+path23, 3);
-}
-if(errors === _errs450){
-if(isNumber(data174)){
-if(data174 > 9007199254740991 || isNaN(data174)){
-return refuse(validate20, instancePath+path21 + i26+path23, 4);
-}
-else {
-if(data174 < 1 || isNaN(data174)){
-return refuse(validate20, instancePath+path21 + i26+path23, 5);
-}
-}
-}
-}
-var valid93 = _errs450 === errors;
-}
-else {
-var valid93 = true;
-}
-if(valid93){
-if(data172.box !== undefined){
-let data175 = data172.box;
-const _errs452 = errors;
-if(true){
-if(errors === _errs452){
-if(isString(data175)){
-if(!pattern14.test(data175)){
-return refuse(validate20, instancePath+path21 + i26+path24, 26);
-}
-else {
-if(isLonger(data175, 65536)){
-return refuse(validate20, instancePath+path21 + i26+path24, 27);
+if(isLonger(data173, 65536)){
+return refuse(validate20, instancePath+path21 + i25+path24, 27);
 }
 }
 }
 else {
-return refuse(validate20, instancePath+path21 + i26+path24, 1);
+return refuse(validate20, instancePath+path21 + i25+path24, 1);
 }
 }
 }
-var valid93 = _errs452 === errors;
+var valid92 = _errs448 === errors;
 }
 else {
-var valid93 = true;
+var valid92 = true;
 }
 }
 }
@@ -4482,11 +4440,11 @@ var valid93 = true;
 }
 }
 else {
-return refuse(validate20, instancePath+path21 + i26, 18);
+return refuse(validate20, instancePath+path21 + i25, 18);
 }
 }
-var valid92 = _errs445 === errors;
-if(!valid92){
+var valid91 = _errs441 === errors;
+if(!valid91){
 break;
 }
 }
@@ -4496,10 +4454,10 @@ else {
 return refuse(validate20, instancePath+path20, 14);
 }
 }
-var valid53 = _errs443 === errors;
+var valid52 = _errs439 === errors;
 }
 else {
-var valid53 = true;
+var valid52 = true;
 }
 }
 }
@@ -4516,7 +4474,7 @@ props0 = true;
 }
 }
 else if(tag0 === "command"){
-const _errs454 = errors;
+const _errs450 = errors;
 if(true){
 if(isTable(data)){
 let missing38;
@@ -4524,162 +4482,223 @@ if((((((data.type === undefined) && (missing38 = "type")) || ((data.command === 
 return refuse(validate20, instancePath, lacking(missing38));
 }
 else {
-const _errs456 = errors;
+const _errs452 = errors;
 for(const key39 in data){
 if(!(((((((key39 === "type") || (key39 === "command")) || (key39 === "argv")) || (key39 === "tty")) || (key39 === "timeoutMs")) || (key39 === "interactive")) || (key39 === "window"))){
 return refuse(validate20, instancePath, 0);
 break;
 }
 }
-if(_errs456 === errors){
+if(_errs452 === errors){
 if(data.type !== undefined){
-let data176 = data.type;
-const _errs457 = errors;
-if(!isString(data176)){
+let data174 = data.type;
+const _errs453 = errors;
+if(!isString(data174)){
 return refuse(validate20, instancePath+path0, 1);
 }
-if("command" !== data176){
+if("command" !== data174){
 return refuse(validate20, instancePath+path0, 2);
 }
-var valid95 = _errs457 === errors;
+var valid94 = _errs453 === errors;
+}
+else {
+var valid94 = true;
+}
+if(valid94){
+if(data.command !== undefined){
+let data175 = data.command;
+const _errs455 = errors;
+if(true){
+if(isString(data175)){
+if(isLonger(data175, 64)){
+return refuse(validate20, instancePath+path87, 20);
+}
+else {
+if(data175.length < 1){
+return refuse(validate20, instancePath+path87, 21);
+}
+}
+}
+else {
+return refuse(validate20, instancePath+path87, 1);
+}
+}
+var valid94 = _errs455 === errors;
+}
+else {
+var valid94 = true;
+}
+if(valid94){
+if(data.argv !== undefined){
+let data176 = data.argv;
+const _errs457 = errors;
+if(true){
+if(isArray(data176)){
+if(data176.length > 256){
+return refuse(validate20, instancePath+path74, 52);
+}
+else {
+if(data176.length < 1){
+return refuse(validate20, instancePath+path74, 42);
 }
 else {
 var valid95 = true;
-}
-if(valid95){
-if(data.command !== undefined){
-let data177 = data.command;
+const len26 = data176.length;
+for(let i26=0; i26<len26; i26++){
+let data177 = data176[i26];
 const _errs459 = errors;
 if(true){
 if(isString(data177)){
-if(isLonger(data177, 64)){
-return refuse(validate20, instancePath+path89, 20);
-}
-else {
-if(data177.length < 1){
-return refuse(validate20, instancePath+path89, 21);
-}
+if(isLonger(data177, 65536)){
+return refuse(validate20, instancePath+path75 + i26, 27);
 }
 }
 else {
-return refuse(validate20, instancePath+path89, 1);
+return refuse(validate20, instancePath+path75 + i26, 1);
 }
 }
 var valid95 = _errs459 === errors;
+if(!valid95){
+break;
+}
+}
+}
+}
 }
 else {
-var valid95 = true;
+return refuse(validate20, instancePath+path74, 14);
 }
-if(valid95){
-if(data.argv !== undefined){
-let data178 = data.argv;
+}
+var valid94 = _errs457 === errors;
+}
+else {
+var valid94 = true;
+}
+if(valid94){
+if(data.tty !== undefined){
 const _errs461 = errors;
-if(true){
-if(isArray(data178)){
-if(data178.length > 256){
-return refuse(validate20, instancePath+path76, 52);
+if(typeof data.tty !== "boolean"){
+return refuse(validate20, instancePath+path88, 28);
+}
+var valid94 = _errs461 === errors;
 }
 else {
-if(data178.length < 1){
-return refuse(validate20, instancePath+path76, 42);
+var valid94 = true;
+}
+if(valid94){
+if(data.timeoutMs !== undefined){
+let data179 = data.timeoutMs;
+const _errs463 = errors;
+if(!(isInteger(data179))){
+return refuse(validate20, instancePath+path65, 3);
+}
+if(errors === _errs463){
+if(isNumber(data179)){
+if(data179 > 86400000 || isNaN(data179)){
+return refuse(validate20, instancePath+path65, 58);
+}
+else {
+if(data179 < 1000 || isNaN(data179)){
+return refuse(validate20, instancePath+path65, 16);
+}
+}
+}
+}
+var valid94 = _errs463 === errors;
+}
+else {
+var valid94 = true;
+}
+if(valid94){
+if(data.interactive !== undefined){
+let data180 = data.interactive;
+const _errs465 = errors;
+if(true){
+if(isTable(data180)){
+let missing39;
+if(((data180.columns === undefined) && (missing39 = "columns")) || ((data180.rows === undefined) && (missing39 = "rows"))){
+return refuse(validate20, instancePath+path89, lacking(missing39));
+}
+else {
+const _errs467 = errors;
+for(const key40 in data180){
+if(!((key40 === "columns") || (key40 === "rows"))){
+return refuse(validate20, instancePath+path89, 0);
+break;
+}
+}
+if(_errs467 === errors){
+if(data180.columns !== undefined){
+let data181 = data180.columns;
+const _errs468 = errors;
+if(!(isInteger(data181))){
+return refuse(validate20, instancePath+path90, 3);
+}
+if(errors === _errs468){
+if(isNumber(data181)){
+if(data181 > 1000 || isNaN(data181)){
+return refuse(validate20, instancePath+path90, 55);
+}
+else {
+if(data181 < 1 || isNaN(data181)){
+return refuse(validate20, instancePath+path90, 5);
+}
+}
+}
+}
+var valid96 = _errs468 === errors;
 }
 else {
 var valid96 = true;
-const len27 = data178.length;
-for(let i27=0; i27<len27; i27++){
-let data179 = data178[i27];
-const _errs463 = errors;
-if(true){
-if(isString(data179)){
-if(isLonger(data179, 65536)){
-return refuse(validate20, instancePath+path77 + i27, 27);
+}
+if(valid96){
+if(data180.rows !== undefined){
+let data182 = data180.rows;
+const _errs470 = errors;
+if(!(isInteger(data182))){
+return refuse(validate20, instancePath+path91, 3);
+}
+if(errors === _errs470){
+if(isNumber(data182)){
+if(data182 > 1000 || isNaN(data182)){
+return refuse(validate20, instancePath+path91, 55);
+}
+else {
+if(data182 < 1 || isNaN(data182)){
+return refuse(validate20, instancePath+path91, 5);
+}
+}
+}
+}
+var valid96 = _errs470 === errors;
+}
+else {
+var valid96 = true;
+}
+}
+}
 }
 }
 else {
-return refuse(validate20, instancePath+path77 + i27, 1);
+return refuse(validate20, instancePath+path89, 18);
 }
 }
-var valid96 = _errs463 === errors;
-if(!valid96){
-break;
-}
-}
-}
-}
+var valid94 = _errs465 === errors;
 }
 else {
-return refuse(validate20, instancePath+path76, 14);
+var valid94 = true;
 }
-}
-var valid95 = _errs461 === errors;
-}
-else {
-var valid95 = true;
-}
-if(valid95){
-if(data.tty !== undefined){
-const _errs465 = errors;
-if(typeof data.tty !== "boolean"){
-return refuse(validate20, instancePath+path90, 28);
-}
-var valid95 = _errs465 === errors;
-}
-else {
-var valid95 = true;
-}
-if(valid95){
-if(data.timeoutMs !== undefined){
-let data181 = data.timeoutMs;
-const _errs467 = errors;
-if(!(isInteger(data181))){
-return refuse(validate20, instancePath+path67, 3);
-}
-if(errors === _errs467){
-if(isNumber(data181)){
-if(data181 > 86400000 || isNaN(data181)){
-return refuse(validate20, instancePath+path67, 58);
-}
-else {
-if(data181 < 1000 || isNaN(data181)){
-return refuse(validate20, instancePath+path67, 16);
-}
-}
-}
-}
-var valid95 = _errs467 === errors;
-}
-else {
-var valid95 = true;
-}
-if(valid95){
-if(data.interactive !== undefined){
-let data182 = data.interactive;
-const _errs469 = errors;
-if(true){
-if(isTable(data182)){
-let missing39;
-if(((data182.columns === undefined) && (missing39 = "columns")) || ((data182.rows === undefined) && (missing39 = "rows"))){
-return refuse(validate20, instancePath+path91, lacking(missing39));
-}
-else {
-const _errs471 = errors;
-for(const key40 in data182){
-if(!((key40 === "columns") || (key40 === "rows"))){
-return refuse(validate20, instancePath+path91, 0);
-break;
-}
-}
-if(_errs471 === errors){
-if(data182.columns !== undefined){
-let data183 = data182.columns;
+if(valid94){
+if(data.window !== undefined){
+let data183 = data.window;
 const _errs472 = errors;
 if(!(isInteger(data183))){
 return refuse(validate20, instancePath+path92, 3);
 }
 if(errors === _errs472){
 if(isNumber(data183)){
-if(data183 > 1000 || isNaN(data183)){
-return refuse(validate20, instancePath+path92, 55);
+if(data183 > 9007199254740991 || isNaN(data183)){
+return refuse(validate20, instancePath+path92, 4);
 }
 else {
 if(data183 < 1 || isNaN(data183)){
@@ -4688,71 +4707,10 @@ return refuse(validate20, instancePath+path92, 5);
 }
 }
 }
-var valid97 = _errs472 === errors;
+var valid94 = _errs472 === errors;
 }
 else {
-var valid97 = true;
-}
-if(valid97){
-if(data182.rows !== undefined){
-let data184 = data182.rows;
-const _errs474 = errors;
-if(!(isInteger(data184))){
-return refuse(validate20, instancePath+path93, 3);
-}
-if(errors === _errs474){
-if(isNumber(data184)){
-if(data184 > 1000 || isNaN(data184)){
-return refuse(validate20, instancePath+path93, 55);
-}
-else {
-if(data184 < 1 || isNaN(data184)){
-return refuse(validate20, instancePath+path93, 5);
-}
-}
-}
-}
-var valid97 = _errs474 === errors;
-}
-else {
-var valid97 = true;
-}
-}
-}
-}
-}
-else {
-return refuse(validate20, instancePath+path91, 18);
-}
-}
-var valid95 = _errs469 === errors;
-}
-else {
-var valid95 = true;
-}
-if(valid95){
-if(data.window !== undefined){
-let data185 = data.window;
-const _errs476 = errors;
-if(!(isInteger(data185))){
-return refuse(validate20, instancePath+path94, 3);
-}
-if(errors === _errs476){
-if(isNumber(data185)){
-if(data185 > 9007199254740991 || isNaN(data185)){
-return refuse(validate20, instancePath+path94, 4);
-}
-else {
-if(data185 < 1 || isNaN(data185)){
-return refuse(validate20, instancePath+path94, 5);
-}
-}
-}
-}
-var valid95 = _errs476 === errors;
-}
-else {
-var valid95 = true;
+var valid94 = true;
 }
 }
 }
@@ -4772,7 +4730,7 @@ props0 = true;
 }
 }
 else if(tag0 === "outputRead"){
-const _errs478 = errors;
+const _errs474 = errors;
 if(true){
 if(isTable(data)){
 let missing40;
@@ -4780,90 +4738,90 @@ if(((((data.type === undefined) && (missing40 = "type")) || ((data.command === u
 return refuse(validate20, instancePath, lacking(missing40));
 }
 else {
-const _errs480 = errors;
+const _errs476 = errors;
 for(const key41 in data){
 if(!((((key41 === "type") || (key41 === "command")) || (key41 === "stream")) || (key41 === "bytes"))){
 return refuse(validate20, instancePath, 0);
 break;
 }
 }
-if(_errs480 === errors){
+if(_errs476 === errors){
 if(data.type !== undefined){
-let data186 = data.type;
-const _errs481 = errors;
-if(!isString(data186)){
+let data184 = data.type;
+const _errs477 = errors;
+if(!isString(data184)){
 return refuse(validate20, instancePath+path0, 1);
 }
-if("outputRead" !== data186){
+if("outputRead" !== data184){
 return refuse(validate20, instancePath+path0, 2);
 }
-var valid99 = _errs481 === errors;
+var valid98 = _errs477 === errors;
 }
 else {
-var valid99 = true;
+var valid98 = true;
 }
-if(valid99){
+if(valid98){
 if(data.command !== undefined){
-let data187 = data.command;
-const _errs483 = errors;
+let data185 = data.command;
+const _errs479 = errors;
 if(true){
-if(isString(data187)){
-if(isLonger(data187, 64)){
-return refuse(validate20, instancePath+path89, 20);
+if(isString(data185)){
+if(isLonger(data185, 64)){
+return refuse(validate20, instancePath+path87, 20);
 }
 else {
-if(data187.length < 1){
-return refuse(validate20, instancePath+path89, 21);
+if(data185.length < 1){
+return refuse(validate20, instancePath+path87, 21);
 }
 }
 }
 else {
-return refuse(validate20, instancePath+path89, 1);
+return refuse(validate20, instancePath+path87, 1);
 }
 }
-var valid99 = _errs483 === errors;
+var valid98 = _errs479 === errors;
 }
 else {
-var valid99 = true;
+var valid98 = true;
 }
-if(valid99){
+if(valid98){
 if(data.stream !== undefined){
-let data188 = data.stream;
-const _errs485 = errors;
-if(!isString(data188)){
-return refuse(validate20, instancePath+path95, 1);
+let data186 = data.stream;
+const _errs481 = errors;
+if(!isString(data186)){
+return refuse(validate20, instancePath+path93, 1);
 }
-if(!(((data188 === "stdout") || (data188 === "stderr")) || (data188 === "terminal"))){
-return refuse(validate20, instancePath+path95, 50);
+if(!(((data186 === "stdout") || (data186 === "stderr")) || (data186 === "terminal"))){
+return refuse(validate20, instancePath+path93, 50);
 }
-var valid99 = _errs485 === errors;
+var valid98 = _errs481 === errors;
 }
 else {
-var valid99 = true;
+var valid98 = true;
 }
-if(valid99){
+if(valid98){
 if(data.bytes !== undefined){
-let data189 = data.bytes;
-const _errs487 = errors;
-if(!(isInteger(data189))){
-return refuse(validate20, instancePath+path96, 3);
+let data187 = data.bytes;
+const _errs483 = errors;
+if(!(isInteger(data187))){
+return refuse(validate20, instancePath+path94, 3);
 }
-if(errors === _errs487){
-if(isNumber(data189)){
-if(data189 > 9007199254740991 || isNaN(data189)){
-return refuse(validate20, instancePath+path96, 4);
-}
-else {
-if(data189 < 0 || isNaN(data189)){
-return refuse(validate20, instancePath+path96, 7);
-}
-}
-}
-}
-var valid99 = _errs487 === errors;
+if(errors === _errs483){
+if(isNumber(data187)){
+if(data187 > 9007199254740991 || isNaN(data187)){
+return refuse(validate20, instancePath+path94, 4);
 }
 else {
-var valid99 = true;
+if(data187 < 0 || isNaN(data187)){
+return refuse(validate20, instancePath+path94, 7);
+}
+}
+}
+}
+var valid98 = _errs483 === errors;
+}
+else {
+var valid98 = true;
 }
 }
 }
@@ -4880,7 +4838,7 @@ props0 = true;
 }
 }
 else if(tag0 === "type"){
-const _errs489 = errors;
+const _errs485 = errors;
 if(true){
 if(isTable(data)){
 let missing41;
@@ -4888,116 +4846,116 @@ if(((((data.type === undefined) && (missing41 = "type")) || ((data.command === u
 return refuse(validate20, instancePath, lacking(missing41));
 }
 else {
-const _errs491 = errors;
+const _errs487 = errors;
 for(const key42 in data){
 if(!(((((key42 === "type") || (key42 === "command")) || (key42 === "at")) || (key42 === "bytes")) || (key42 === "last"))){
 return refuse(validate20, instancePath, 0);
 break;
 }
 }
-if(_errs491 === errors){
+if(_errs487 === errors){
 if(data.type !== undefined){
-let data190 = data.type;
-const _errs492 = errors;
-if(!isString(data190)){
+let data188 = data.type;
+const _errs488 = errors;
+if(!isString(data188)){
 return refuse(validate20, instancePath+path0, 1);
 }
-if("type" !== data190){
+if("type" !== data188){
 return refuse(validate20, instancePath+path0, 2);
 }
-var valid101 = _errs492 === errors;
+var valid100 = _errs488 === errors;
 }
 else {
-var valid101 = true;
+var valid100 = true;
 }
-if(valid101){
+if(valid100){
 if(data.command !== undefined){
-let data191 = data.command;
+let data189 = data.command;
+const _errs490 = errors;
+if(true){
+if(isString(data189)){
+if(isLonger(data189, 64)){
+return refuse(validate20, instancePath+path87, 20);
+}
+else {
+if(data189.length < 1){
+return refuse(validate20, instancePath+path87, 21);
+}
+}
+}
+else {
+return refuse(validate20, instancePath+path87, 1);
+}
+}
+var valid100 = _errs490 === errors;
+}
+else {
+var valid100 = true;
+}
+if(valid100){
+if(data.at !== undefined){
+let data190 = data.at;
+const _errs492 = errors;
+if(!(isInteger(data190))){
+return refuse(validate20, instancePath+path95, 3);
+}
+if(errors === _errs492){
+if(isNumber(data190)){
+if(data190 > 9007199254740991 || isNaN(data190)){
+return refuse(validate20, instancePath+path95, 4);
+}
+else {
+if(data190 < 0 || isNaN(data190)){
+return refuse(validate20, instancePath+path95, 7);
+}
+}
+}
+}
+var valid100 = _errs492 === errors;
+}
+else {
+var valid100 = true;
+}
+if(valid100){
+if(data.bytes !== undefined){
+let data191 = data.bytes;
 const _errs494 = errors;
 if(true){
+if(errors === _errs494){
 if(isString(data191)){
-if(isLonger(data191, 64)){
-return refuse(validate20, instancePath+path89, 20);
+if(!pattern14.test(data191)){
+return refuse(validate20, instancePath+path94, 26);
 }
 else {
-if(data191.length < 1){
-return refuse(validate20, instancePath+path89, 21);
-}
-}
-}
-else {
-return refuse(validate20, instancePath+path89, 1);
-}
-}
-var valid101 = _errs494 === errors;
-}
-else {
-var valid101 = true;
-}
-if(valid101){
-if(data.at !== undefined){
-let data192 = data.at;
-const _errs496 = errors;
-if(!(isInteger(data192))){
-return refuse(validate20, instancePath+path97, 3);
-}
-if(errors === _errs496){
-if(isNumber(data192)){
-if(data192 > 9007199254740991 || isNaN(data192)){
-return refuse(validate20, instancePath+path97, 4);
-}
-else {
-if(data192 < 0 || isNaN(data192)){
-return refuse(validate20, instancePath+path97, 7);
-}
-}
-}
-}
-var valid101 = _errs496 === errors;
-}
-else {
-var valid101 = true;
-}
-if(valid101){
-if(data.bytes !== undefined){
-let data193 = data.bytes;
-const _errs498 = errors;
-if(true){
-if(errors === _errs498){
-if(isString(data193)){
-if(!pattern14.test(data193)){
-return refuse(validate20, instancePath+path96, 26);
-}
-else {
-if(isLonger(data193, 21848)){
-return refuse(validate20, instancePath+path96, 59);
+if(isLonger(data191, 21848)){
+return refuse(validate20, instancePath+path94, 59);
 }
 }
 }
 else {
-return refuse(validate20, instancePath+path96, 1);
+return refuse(validate20, instancePath+path94, 1);
 }
 }
 }
-var valid101 = _errs498 === errors;
+var valid100 = _errs494 === errors;
 }
 else {
-var valid101 = true;
+var valid100 = true;
 }
-if(valid101){
+if(valid100){
 if(data.last !== undefined){
-let data194 = data.last;
-const _errs500 = errors;
-if(typeof data194 !== "boolean"){
-return refuse(validate20, instancePath+path98, 28);
+let data192 = data.last;
+const _errs496 = errors;
+if(typeof data192 !== "boolean"){
+return refuse(validate20, instancePath+path96, 28);
 }
-if(true !== data194){
-return refuse(validate20, instancePath+path98, 2);
+if(true !== data192){
+return refuse(validate20, instancePath+path96, 2);
 }
-var valid101 = _errs500 === errors;
+var valid100 = _errs496 === errors;
 }
 else {
-var valid101 = true;
+var valid100 = true;
 }
 }
 }
@@ -5015,7 +4973,7 @@ props0 = true;
 }
 }
 else if(tag0 === "resize"){
-const _errs502 = errors;
+const _errs498 = errors;
 if(true){
 if(isTable(data)){
 let missing42;
@@ -5023,130 +4981,130 @@ if((((data.type === undefined) && (missing42 = "type")) || ((data.command === un
 return refuse(validate20, instancePath, lacking(missing42));
 }
 else {
-const _errs504 = errors;
+const _errs500 = errors;
 for(const key43 in data){
 if(!(((key43 === "type") || (key43 === "command")) || (key43 === "size"))){
 return refuse(validate20, instancePath, 0);
 break;
 }
 }
-if(_errs504 === errors){
+if(_errs500 === errors){
 if(data.type !== undefined){
-let data195 = data.type;
-const _errs505 = errors;
-if(!isString(data195)){
+let data193 = data.type;
+const _errs501 = errors;
+if(!isString(data193)){
 return refuse(validate20, instancePath+path0, 1);
 }
-if("resize" !== data195){
+if("resize" !== data193){
 return refuse(validate20, instancePath+path0, 2);
 }
-var valid103 = _errs505 === errors;
+var valid102 = _errs501 === errors;
 }
 else {
-var valid103 = true;
+var valid102 = true;
 }
-if(valid103){
+if(valid102){
 if(data.command !== undefined){
-let data196 = data.command;
-const _errs507 = errors;
+let data194 = data.command;
+const _errs503 = errors;
 if(true){
-if(isString(data196)){
-if(isLonger(data196, 64)){
-return refuse(validate20, instancePath+path89, 20);
+if(isString(data194)){
+if(isLonger(data194, 64)){
+return refuse(validate20, instancePath+path87, 20);
 }
 else {
-if(data196.length < 1){
-return refuse(validate20, instancePath+path89, 21);
+if(data194.length < 1){
+return refuse(validate20, instancePath+path87, 21);
 }
 }
 }
 else {
-return refuse(validate20, instancePath+path89, 1);
+return refuse(validate20, instancePath+path87, 1);
 }
 }
-var valid103 = _errs507 === errors;
+var valid102 = _errs503 === errors;
 }
 else {
-var valid103 = true;
+var valid102 = true;
 }
-if(valid103){
+if(valid102){
 if(data.size !== undefined){
-let data197 = data.size;
-const _errs509 = errors;
+let data195 = data.size;
+const _errs505 = errors;
 if(true){
-if(isTable(data197)){
+if(isTable(data195)){
 let missing43;
-if(((data197.columns === undefined) && (missing43 = "columns")) || ((data197.rows === undefined) && (missing43 = "rows"))){
-return refuse(validate20, instancePath+path99, lacking(missing43));
+if(((data195.columns === undefined) && (missing43 = "columns")) || ((data195.rows === undefined) && (missing43 = "rows"))){
+return refuse(validate20, instancePath+path97, lacking(missing43));
 }
 else {
-const _errs511 = errors;
-for(const key44 in data197){
+const _errs507 = errors;
+for(const key44 in data195){
 if(!((key44 === "columns") || (key44 === "rows"))){
-return refuse(validate20, instancePath+path99, 0);
+return refuse(validate20, instancePath+path97, 0);
 break;
 }
 }
-if(_errs511 === errors){
-if(data197.columns !== undefined){
-let data198 = data197.columns;
-const _errs512 = errors;
-if(!(isInteger(data198))){
-return refuse(validate20, instancePath+path100, 3);
+if(_errs507 === errors){
+if(data195.columns !== undefined){
+let data196 = data195.columns;
+const _errs508 = errors;
+if(!(isInteger(data196))){
+return refuse(validate20, instancePath+path98, 3);
 }
-if(errors === _errs512){
-if(isNumber(data198)){
-if(data198 > 1000 || isNaN(data198)){
-return refuse(validate20, instancePath+path100, 55);
-}
-else {
-if(data198 < 1 || isNaN(data198)){
-return refuse(validate20, instancePath+path100, 5);
-}
-}
-}
-}
-var valid104 = _errs512 === errors;
+if(errors === _errs508){
+if(isNumber(data196)){
+if(data196 > 1000 || isNaN(data196)){
+return refuse(validate20, instancePath+path98, 55);
 }
 else {
-var valid104 = true;
-}
-if(valid104){
-if(data197.rows !== undefined){
-let data199 = data197.rows;
-const _errs514 = errors;
-if(!(isInteger(data199))){
-return refuse(validate20, instancePath+path101, 3);
-}
-if(errors === _errs514){
-if(isNumber(data199)){
-if(data199 > 1000 || isNaN(data199)){
-return refuse(validate20, instancePath+path101, 55);
-}
-else {
-if(data199 < 1 || isNaN(data199)){
-return refuse(validate20, instancePath+path101, 5);
+if(data196 < 1 || isNaN(data196)){
+return refuse(validate20, instancePath+path98, 5);
 }
 }
 }
 }
-var valid104 = _errs514 === errors;
-}
-else {
-var valid104 = true;
-}
-}
-}
-}
-}
-else {
-return refuse(validate20, instancePath+path99, 18);
-}
-}
-var valid103 = _errs509 === errors;
+var valid103 = _errs508 === errors;
 }
 else {
 var valid103 = true;
+}
+if(valid103){
+if(data195.rows !== undefined){
+let data197 = data195.rows;
+const _errs510 = errors;
+if(!(isInteger(data197))){
+return refuse(validate20, instancePath+path99, 3);
+}
+if(errors === _errs510){
+if(isNumber(data197)){
+if(data197 > 1000 || isNaN(data197)){
+return refuse(validate20, instancePath+path99, 55);
+}
+else {
+if(data197 < 1 || isNaN(data197)){
+return refuse(validate20, instancePath+path99, 5);
+}
+}
+}
+}
+var valid103 = _errs510 === errors;
+}
+else {
+var valid103 = true;
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+path97, 18);
+}
+}
+var valid102 = _errs505 === errors;
+}
+else {
+var valid102 = true;
 }
 }
 }
@@ -5162,7 +5120,7 @@ props0 = true;
 }
 }
 else if(tag0 === "hangUp"){
-const _errs516 = errors;
+const _errs512 = errors;
 if(true){
 if(isTable(data)){
 let missing44;
@@ -5170,51 +5128,51 @@ if(((data.type === undefined) && (missing44 = "type")) || ((data.command === und
 return refuse(validate20, instancePath, lacking(missing44));
 }
 else {
-const _errs518 = errors;
+const _errs514 = errors;
 for(const key45 in data){
 if(!((key45 === "type") || (key45 === "command"))){
 return refuse(validate20, instancePath, 0);
 break;
 }
 }
-if(_errs518 === errors){
+if(_errs514 === errors){
 if(data.type !== undefined){
-let data200 = data.type;
-const _errs519 = errors;
-if(!isString(data200)){
+let data198 = data.type;
+const _errs515 = errors;
+if(!isString(data198)){
 return refuse(validate20, instancePath+path0, 1);
 }
-if("hangUp" !== data200){
+if("hangUp" !== data198){
 return refuse(validate20, instancePath+path0, 2);
 }
-var valid106 = _errs519 === errors;
+var valid105 = _errs515 === errors;
 }
 else {
-var valid106 = true;
+var valid105 = true;
 }
-if(valid106){
+if(valid105){
 if(data.command !== undefined){
-let data201 = data.command;
-const _errs521 = errors;
+let data199 = data.command;
+const _errs517 = errors;
 if(true){
-if(isString(data201)){
-if(isLonger(data201, 64)){
-return refuse(validate20, instancePath+path89, 20);
+if(isString(data199)){
+if(isLonger(data199, 64)){
+return refuse(validate20, instancePath+path87, 20);
 }
 else {
-if(data201.length < 1){
-return refuse(validate20, instancePath+path89, 21);
+if(data199.length < 1){
+return refuse(validate20, instancePath+path87, 21);
 }
 }
 }
 else {
-return refuse(validate20, instancePath+path89, 1);
+return refuse(validate20, instancePath+path87, 1);
 }
 }
-var valid106 = _errs521 === errors;
+var valid105 = _errs517 === errors;
 }
 else {
-var valid106 = true;
+var valid105 = true;
 }
 }
 }
@@ -5229,7 +5187,7 @@ props0 = true;
 }
 }
 else if(tag0 === "exchange"){
-const _errs523 = errors;
+const _errs519 = errors;
 if(true){
 if(isTable(data)){
 let missing45;
@@ -5237,39 +5195,39 @@ if((((((data.type === undefined) && (missing45 = "type")) || ((data.id === undef
 return refuse(validate20, instancePath, lacking(missing45));
 }
 else {
-const _errs525 = errors;
+const _errs521 = errors;
 for(const key46 in data){
 if(!(((((key46 === "type") || (key46 === "id")) || (key46 === "worker")) || (key46 === "body")) || (key46 === "start"))){
 return refuse(validate20, instancePath, 0);
 break;
 }
 }
-if(_errs525 === errors){
+if(_errs521 === errors){
 if(data.type !== undefined){
-let data202 = data.type;
-const _errs526 = errors;
-if(!isString(data202)){
+let data200 = data.type;
+const _errs522 = errors;
+if(!isString(data200)){
 return refuse(validate20, instancePath+path0, 1);
 }
-if("exchange" !== data202){
+if("exchange" !== data200){
 return refuse(validate20, instancePath+path0, 2);
 }
-var valid108 = _errs526 === errors;
+var valid107 = _errs522 === errors;
 }
 else {
-var valid108 = true;
+var valid107 = true;
 }
-if(valid108){
+if(valid107){
 if(data.id !== undefined){
-let data203 = data.id;
-const _errs528 = errors;
+let data201 = data.id;
+const _errs524 = errors;
 if(true){
-if(isString(data203)){
-if(isLonger(data203, 64)){
+if(isString(data201)){
+if(isLonger(data201, 64)){
 return refuse(validate20, instancePath+path17, 20);
 }
 else {
-if(data203.length < 1){
+if(data201.length < 1){
 return refuse(validate20, instancePath+path17, 21);
 }
 }
@@ -5278,51 +5236,51 @@ else {
 return refuse(validate20, instancePath+path17, 1);
 }
 }
-var valid108 = _errs528 === errors;
+var valid107 = _errs524 === errors;
 }
 else {
-var valid108 = true;
+var valid107 = true;
 }
-if(valid108){
+if(valid107){
 if(data.worker !== undefined){
-let data204 = data.worker;
-const _errs530 = errors;
+let data202 = data.worker;
+const _errs526 = errors;
 if(true){
-if(isString(data204)){
-if(!pattern34.test(data204)){
-return refuse(validate20, instancePath+path102, 60);
+if(isString(data202)){
+if(!pattern34.test(data202)){
+return refuse(validate20, instancePath+path100, 60);
 }
 }
 else {
-return refuse(validate20, instancePath+path102, 1);
+return refuse(validate20, instancePath+path100, 1);
 }
 }
-var valid108 = _errs530 === errors;
+var valid107 = _errs526 === errors;
 }
 else {
-var valid108 = true;
+var valid107 = true;
 }
-if(valid108){
+if(valid107){
 if(data.body !== undefined){
-const _errs532 = errors;
+const _errs528 = errors;
 if(typeof data.body !== "string"){
 return refuse(validate20, instancePath+"/body", 1);
 }
-var valid108 = _errs532 === errors;
+var valid107 = _errs528 === errors;
 }
 else {
-var valid108 = true;
+var valid107 = true;
 }
-if(valid108){
+if(valid107){
 if(data.start !== undefined){
-const _errs534 = errors;
+const _errs530 = errors;
 if(typeof data.start !== "boolean"){
-return refuse(validate20, instancePath+path103, 28);
+return refuse(validate20, instancePath+path101, 28);
 }
-var valid108 = _errs534 === errors;
+var valid107 = _errs530 === errors;
 }
 else {
-var valid108 = true;
+var valid107 = true;
 }
 }
 }
@@ -5340,7 +5298,7 @@ props0 = true;
 }
 }
 else if(tag0 === "gather"){
-const _errs536 = errors;
+const _errs532 = errors;
 if(true){
 if(isTable(data)){
 let missing46;
@@ -5348,20 +5306,20 @@ if((data.type === undefined) && (missing46 = "type")){
 return refuse(validate20, instancePath, lacking(missing46));
 }
 else {
-const _errs538 = errors;
+const _errs534 = errors;
 for(const key47 in data){
 if(!(key47 === "type")){
 return refuse(validate20, instancePath, 0);
 break;
 }
 }
-if(_errs538 === errors){
+if(_errs534 === errors){
 if(data.type !== undefined){
-let data207 = data.type;
-if(!isString(data207)){
+let data205 = data.type;
+if(!isString(data205)){
 return refuse(validate20, instancePath+path0, 1);
 }
-if("gather" !== data207){
+if("gather" !== data205){
 return refuse(validate20, instancePath+path0, 2);
 }
 }
@@ -5377,7 +5335,7 @@ props0 = true;
 }
 }
 else if(tag0 === "outputHeld"){
-const _errs541 = errors;
+const _errs537 = errors;
 if(true){
 if(isTable(data)){
 let missing47;
@@ -5385,90 +5343,90 @@ if(((((data.type === undefined) && (missing47 = "type")) || ((data.of === undefi
 return refuse(validate20, instancePath, lacking(missing47));
 }
 else {
-const _errs543 = errors;
+const _errs539 = errors;
 for(const key48 in data){
 if(!((((key48 === "type") || (key48 === "of")) || (key48 === "stream")) || (key48 === "bytes"))){
 return refuse(validate20, instancePath, 0);
 break;
 }
 }
-if(_errs543 === errors){
+if(_errs539 === errors){
 if(data.type !== undefined){
-let data208 = data.type;
-const _errs544 = errors;
-if(!isString(data208)){
+let data206 = data.type;
+const _errs540 = errors;
+if(!isString(data206)){
 return refuse(validate20, instancePath+path0, 1);
 }
-if("outputHeld" !== data208){
+if("outputHeld" !== data206){
 return refuse(validate20, instancePath+path0, 2);
 }
-var valid112 = _errs544 === errors;
+var valid111 = _errs540 === errors;
 }
 else {
-var valid112 = true;
+var valid111 = true;
 }
-if(valid112){
+if(valid111){
 if(data.of !== undefined){
-let data209 = data.of;
-const _errs546 = errors;
+let data207 = data.of;
+const _errs542 = errors;
 if(true){
-if(isString(data209)){
-if(isLonger(data209, 400)){
-return refuse(validate20, instancePath+path104, 61);
+if(isString(data207)){
+if(isLonger(data207, 400)){
+return refuse(validate20, instancePath+path102, 61);
 }
 else {
-if(data209.length < 1){
-return refuse(validate20, instancePath+path104, 21);
+if(data207.length < 1){
+return refuse(validate20, instancePath+path102, 21);
 }
 }
 }
 else {
-return refuse(validate20, instancePath+path104, 1);
+return refuse(validate20, instancePath+path102, 1);
 }
 }
-var valid112 = _errs546 === errors;
+var valid111 = _errs542 === errors;
 }
 else {
-var valid112 = true;
+var valid111 = true;
 }
-if(valid112){
+if(valid111){
 if(data.stream !== undefined){
-let data210 = data.stream;
-const _errs548 = errors;
-if(!isString(data210)){
-return refuse(validate20, instancePath+path95, 1);
+let data208 = data.stream;
+const _errs544 = errors;
+if(!isString(data208)){
+return refuse(validate20, instancePath+path93, 1);
 }
-if(!(((data210 === "stdout") || (data210 === "stderr")) || (data210 === "terminal"))){
-return refuse(validate20, instancePath+path95, 50);
+if(!(((data208 === "stdout") || (data208 === "stderr")) || (data208 === "terminal"))){
+return refuse(validate20, instancePath+path93, 50);
 }
-var valid112 = _errs548 === errors;
+var valid111 = _errs544 === errors;
 }
 else {
-var valid112 = true;
+var valid111 = true;
 }
-if(valid112){
+if(valid111){
 if(data.bytes !== undefined){
-let data211 = data.bytes;
-const _errs550 = errors;
-if(!(isInteger(data211))){
-return refuse(validate20, instancePath+path96, 3);
+let data209 = data.bytes;
+const _errs546 = errors;
+if(!(isInteger(data209))){
+return refuse(validate20, instancePath+path94, 3);
 }
-if(errors === _errs550){
-if(isNumber(data211)){
-if(data211 > 9007199254740991 || isNaN(data211)){
-return refuse(validate20, instancePath+path96, 4);
-}
-else {
-if(data211 < 0 || isNaN(data211)){
-return refuse(validate20, instancePath+path96, 7);
-}
-}
-}
-}
-var valid112 = _errs550 === errors;
+if(errors === _errs546){
+if(isNumber(data209)){
+if(data209 > 9007199254740991 || isNaN(data209)){
+return refuse(validate20, instancePath+path94, 4);
 }
 else {
-var valid112 = true;
+if(data209 < 0 || isNaN(data209)){
+return refuse(validate20, instancePath+path94, 7);
+}
+}
+}
+}
+var valid111 = _errs546 === errors;
+}
+else {
+var valid111 = true;
 }
 }
 }
@@ -5485,7 +5443,7 @@ props0 = true;
 }
 }
 else if(tag0 === "certificate"){
-const _errs552 = errors;
+const _errs548 = errors;
 if(true){
 if(isTable(data)){
 let missing48;
@@ -5493,46 +5451,46 @@ if(((data.type === undefined) && (missing48 = "type")) || ((data.certificate ===
 return refuse(validate20, instancePath, lacking(missing48));
 }
 else {
-const _errs554 = errors;
+const _errs550 = errors;
 for(const key49 in data){
 if(!((key49 === "type") || (key49 === "certificate"))){
 return refuse(validate20, instancePath, 0);
 break;
 }
 }
-if(_errs554 === errors){
+if(_errs550 === errors){
 if(data.type !== undefined){
-let data212 = data.type;
-const _errs555 = errors;
-if(!isString(data212)){
+let data210 = data.type;
+const _errs551 = errors;
+if(!isString(data210)){
 return refuse(validate20, instancePath+path0, 1);
 }
-if("certificate" !== data212){
+if("certificate" !== data210){
 return refuse(validate20, instancePath+path0, 2);
 }
-var valid114 = _errs555 === errors;
+var valid113 = _errs551 === errors;
 }
 else {
-var valid114 = true;
+var valid113 = true;
 }
-if(valid114){
+if(valid113){
 if(data.certificate !== undefined){
-let data213 = data.certificate;
-const _errs557 = errors;
+let data211 = data.certificate;
+const _errs553 = errors;
 if(true){
-if(isString(data213)){
-if(isLonger(data213, 8192)){
-return refuse(validate20, instancePath+path105, 62);
+if(isString(data211)){
+if(isLonger(data211, 8192)){
+return refuse(validate20, instancePath+path103, 62);
 }
 }
 else {
-return refuse(validate20, instancePath+path105, 1);
+return refuse(validate20, instancePath+path103, 1);
 }
 }
-var valid114 = _errs557 === errors;
+var valid113 = _errs553 === errors;
 }
 else {
-var valid114 = true;
+var valid113 = true;
 }
 }
 }
@@ -5547,7 +5505,7 @@ props0 = true;
 }
 }
 else if(tag0 === "packs"){
-const _errs559 = errors;
+const _errs555 = errors;
 if(true){
 if(isTable(data)){
 let missing49;
@@ -5555,84 +5513,84 @@ if(((((data.type === undefined) && (missing49 = "type")) || ((data.admitted === 
 return refuse(validate20, instancePath, lacking(missing49));
 }
 else {
-const _errs561 = errors;
+const _errs557 = errors;
 for(const key50 in data){
 if(!((((key50 === "type") || (key50 === "admitted")) || (key50 === "signature")) || (key50 === "certificate"))){
 return refuse(validate20, instancePath, 0);
 break;
 }
 }
-if(_errs561 === errors){
+if(_errs557 === errors){
 if(data.type !== undefined){
-let data214 = data.type;
-const _errs562 = errors;
-if(!isString(data214)){
+let data212 = data.type;
+const _errs558 = errors;
+if(!isString(data212)){
 return refuse(validate20, instancePath+path0, 1);
 }
-if("packs" !== data214){
+if("packs" !== data212){
 return refuse(validate20, instancePath+path0, 2);
 }
-var valid116 = _errs562 === errors;
+var valid115 = _errs558 === errors;
 }
 else {
-var valid116 = true;
+var valid115 = true;
 }
-if(valid116){
+if(valid115){
 if(data.admitted !== undefined){
-let data215 = data.admitted;
-const _errs564 = errors;
+let data213 = data.admitted;
+const _errs560 = errors;
 if(true){
-if(isString(data215)){
-if(isLonger(data215, 32768)){
-return refuse(validate20, instancePath+path106, 19);
+if(isString(data213)){
+if(isLonger(data213, 32768)){
+return refuse(validate20, instancePath+path104, 19);
 }
 }
 else {
-return refuse(validate20, instancePath+path106, 1);
+return refuse(validate20, instancePath+path104, 1);
 }
 }
-var valid116 = _errs564 === errors;
+var valid115 = _errs560 === errors;
 }
 else {
-var valid116 = true;
+var valid115 = true;
 }
-if(valid116){
+if(valid115){
 if(data.signature !== undefined){
-let data216 = data.signature;
-const _errs566 = errors;
+let data214 = data.signature;
+const _errs562 = errors;
 if(true){
-if(isString(data216)){
-if(isLonger(data216, 256)){
-return refuse(validate20, instancePath+path107, 51);
-}
-}
-else {
-return refuse(validate20, instancePath+path107, 1);
-}
-}
-var valid116 = _errs566 === errors;
-}
-else {
-var valid116 = true;
-}
-if(valid116){
-if(data.certificate !== undefined){
-let data217 = data.certificate;
-const _errs568 = errors;
-if(true){
-if(isString(data217)){
-if(isLonger(data217, 8192)){
-return refuse(validate20, instancePath+path105, 62);
+if(isString(data214)){
+if(isLonger(data214, 256)){
+return refuse(validate20, instancePath+path105, 51);
 }
 }
 else {
 return refuse(validate20, instancePath+path105, 1);
 }
 }
-var valid116 = _errs568 === errors;
+var valid115 = _errs562 === errors;
 }
 else {
-var valid116 = true;
+var valid115 = true;
+}
+if(valid115){
+if(data.certificate !== undefined){
+let data215 = data.certificate;
+const _errs564 = errors;
+if(true){
+if(isString(data215)){
+if(isLonger(data215, 8192)){
+return refuse(validate20, instancePath+path103, 62);
+}
+}
+else {
+return refuse(validate20, instancePath+path103, 1);
+}
+}
+var valid115 = _errs564 === errors;
+}
+else {
+var valid115 = true;
 }
 }
 }
@@ -5649,7 +5607,7 @@ props0 = true;
 }
 }
 else if(tag0 === "addresses"){
-const _errs570 = errors;
+const _errs566 = errors;
 if(true){
 if(isTable(data)){
 let missing50;
@@ -5657,36 +5615,82 @@ if((((data.type === undefined) && (missing50 = "type")) || ((data.addresses === 
 return refuse(validate20, instancePath, lacking(missing50));
 }
 else {
-const _errs572 = errors;
+const _errs568 = errors;
 for(const key51 in data){
 if(!(((key51 === "type") || (key51 === "addresses")) || (key51 === "standbys"))){
 return refuse(validate20, instancePath, 0);
 break;
 }
 }
-if(_errs572 === errors){
+if(_errs568 === errors){
 if(data.type !== undefined){
-let data218 = data.type;
-const _errs573 = errors;
-if(!isString(data218)){
+let data216 = data.type;
+const _errs569 = errors;
+if(!isString(data216)){
 return refuse(validate20, instancePath+path0, 1);
 }
-if("addresses" !== data218){
+if("addresses" !== data216){
 return refuse(validate20, instancePath+path0, 2);
 }
-var valid118 = _errs573 === errors;
+var valid117 = _errs569 === errors;
+}
+else {
+var valid117 = true;
+}
+if(valid117){
+if(data.addresses !== undefined){
+let data217 = data.addresses;
+const _errs571 = errors;
+if(true){
+if(isArray(data217)){
+if(data217.length > 8){
+return refuse(validate20, instancePath+path9, 11);
 }
 else {
 var valid118 = true;
+const len27 = data217.length;
+for(let i27=0; i27<len27; i27++){
+let data218 = data217[i27];
+const _errs573 = errors;
+if(true){
+if(isString(data218)){
+if(!pattern9.test(data218)){
+return refuse(validate20, instancePath+path10 + i27, 12);
 }
-if(valid118){
-if(data.addresses !== undefined){
-let data219 = data.addresses;
+else {
+if(isLonger(data218, 300)){
+return refuse(validate20, instancePath+path10 + i27, 13);
+}
+}
+}
+else {
+return refuse(validate20, instancePath+path10 + i27, 1);
+}
+}
+var valid118 = _errs573 === errors;
+if(!valid118){
+break;
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+path9, 14);
+}
+}
+var valid117 = _errs571 === errors;
+}
+else {
+var valid117 = true;
+}
+if(valid117){
+if(data.standbys !== undefined){
+let data219 = data.standbys;
 const _errs575 = errors;
 if(true){
 if(isArray(data219)){
 if(data219.length > 8){
-return refuse(validate20, instancePath+path9, 11);
+return refuse(validate20, instancePath+path11, 11);
 }
 else {
 var valid119 = true;
@@ -5697,16 +5701,16 @@ const _errs577 = errors;
 if(true){
 if(isString(data220)){
 if(!pattern9.test(data220)){
-return refuse(validate20, instancePath+path10 + i28, 12);
+return refuse(validate20, instancePath+path12 + i28, 12);
 }
 else {
 if(isLonger(data220, 300)){
-return refuse(validate20, instancePath+path10 + i28, 13);
+return refuse(validate20, instancePath+path12 + i28, 13);
 }
 }
 }
 else {
-return refuse(validate20, instancePath+path10 + i28, 1);
+return refuse(validate20, instancePath+path12 + i28, 1);
 }
 }
 var valid119 = _errs577 === errors;
@@ -5717,59 +5721,13 @@ break;
 }
 }
 else {
-return refuse(validate20, instancePath+path9, 14);
-}
-}
-var valid118 = _errs575 === errors;
-}
-else {
-var valid118 = true;
-}
-if(valid118){
-if(data.standbys !== undefined){
-let data221 = data.standbys;
-const _errs579 = errors;
-if(true){
-if(isArray(data221)){
-if(data221.length > 8){
-return refuse(validate20, instancePath+path11, 11);
-}
-else {
-var valid120 = true;
-const len29 = data221.length;
-for(let i29=0; i29<len29; i29++){
-let data222 = data221[i29];
-const _errs581 = errors;
-if(true){
-if(isString(data222)){
-if(!pattern9.test(data222)){
-return refuse(validate20, instancePath+path12 + i29, 12);
-}
-else {
-if(isLonger(data222, 300)){
-return refuse(validate20, instancePath+path12 + i29, 13);
-}
-}
-}
-else {
-return refuse(validate20, instancePath+path12 + i29, 1);
-}
-}
-var valid120 = _errs581 === errors;
-if(!valid120){
-break;
-}
-}
-}
-}
-else {
 return refuse(validate20, instancePath+path11, 14);
 }
 }
-var valid118 = _errs579 === errors;
+var valid117 = _errs575 === errors;
 }
 else {
-var valid118 = true;
+var valid117 = true;
 }
 }
 }
@@ -5785,7 +5743,7 @@ props0 = true;
 }
 }
 else if(tag0 === "restart"){
-const _errs583 = errors;
+const _errs579 = errors;
 if(true){
 if(isTable(data)){
 let missing51;
@@ -5793,20 +5751,20 @@ if((data.type === undefined) && (missing51 = "type")){
 return refuse(validate20, instancePath, lacking(missing51));
 }
 else {
-const _errs585 = errors;
+const _errs581 = errors;
 for(const key52 in data){
 if(!(key52 === "type")){
 return refuse(validate20, instancePath, 0);
 break;
 }
 }
-if(_errs585 === errors){
+if(_errs581 === errors){
 if(data.type !== undefined){
-let data223 = data.type;
-if(!isString(data223)){
+let data221 = data.type;
+if(!isString(data221)){
 return refuse(validate20, instancePath+path0, 1);
 }
-if("restart" !== data223){
+if("restart" !== data221){
 return refuse(validate20, instancePath+path0, 2);
 }
 }
@@ -5822,7 +5780,7 @@ props0 = true;
 }
 }
 else if(tag0 === "goAway"){
-const _errs588 = errors;
+const _errs584 = errors;
 if(true){
 if(isTable(data)){
 let missing52;
@@ -5830,51 +5788,51 @@ if(((data.type === undefined) && (missing52 = "type")) || ((data.spreadMs === un
 return refuse(validate20, instancePath, lacking(missing52));
 }
 else {
-const _errs590 = errors;
+const _errs586 = errors;
 for(const key53 in data){
 if(!((key53 === "type") || (key53 === "spreadMs"))){
 return refuse(validate20, instancePath, 0);
 break;
 }
 }
-if(_errs590 === errors){
+if(_errs586 === errors){
 if(data.type !== undefined){
-let data224 = data.type;
-const _errs591 = errors;
-if(!isString(data224)){
+let data222 = data.type;
+const _errs587 = errors;
+if(!isString(data222)){
 return refuse(validate20, instancePath+path0, 1);
 }
-if("goAway" !== data224){
+if("goAway" !== data222){
 return refuse(validate20, instancePath+path0, 2);
 }
-var valid124 = _errs591 === errors;
+var valid123 = _errs587 === errors;
 }
 else {
-var valid124 = true;
+var valid123 = true;
 }
-if(valid124){
+if(valid123){
 if(data.spreadMs !== undefined){
-let data225 = data.spreadMs;
-const _errs593 = errors;
-if(!(isInteger(data225))){
+let data223 = data.spreadMs;
+const _errs589 = errors;
+if(!(isInteger(data223))){
 return refuse(validate20, instancePath+path14, 3);
 }
-if(errors === _errs593){
-if(isNumber(data225)){
-if(data225 > 600000 || isNaN(data225)){
+if(errors === _errs589){
+if(isNumber(data223)){
+if(data223 > 600000 || isNaN(data223)){
 return refuse(validate20, instancePath+path14, 15);
 }
 else {
-if(data225 < 0 || isNaN(data225)){
+if(data223 < 0 || isNaN(data223)){
 return refuse(validate20, instancePath+path14, 7);
 }
 }
 }
 }
-var valid124 = _errs593 === errors;
+var valid123 = _errs589 === errors;
 }
 else {
-var valid124 = true;
+var valid123 = true;
 }
 }
 }
@@ -6055,10 +6013,10 @@ if(data.schema !== undefined){
 let data0 = data.schema;
 const _errs2 = errors;
 if(!isString(data0)){
-return refuse(validate21, instancePath+path108, 1);
+return refuse(validate21, instancePath+path106, 1);
 }
 if("rolecall/catalog/1" !== data0){
-return refuse(validate21, instancePath+path108, 2);
+return refuse(validate21, instancePath+path106, 2);
 }
 var valid0 = _errs2 === errors;
 }
@@ -6091,7 +6049,7 @@ const _errs6 = errors;
 if(true){
 if(isArray(data2)){
 if(data2.length > 8){
-return refuse(validate21, instancePath+path109, 11);
+return refuse(validate21, instancePath+path107, 11);
 }
 else {
 var valid1 = true;
@@ -6102,11 +6060,11 @@ const _errs8 = errors;
 if(true){
 if(isString(data3)){
 if(!pattern11.test(data3)){
-return refuse(validate21, instancePath+path110 + i0, 22);
+return refuse(validate21, instancePath+path108 + i0, 22);
 }
 }
 else {
-return refuse(validate21, instancePath+path110 + i0, 1);
+return refuse(validate21, instancePath+path108 + i0, 1);
 }
 }
 var valid1 = _errs8 === errors;
@@ -6117,7 +6075,7 @@ break;
 }
 }
 else {
-return refuse(validate21, instancePath+path109, 14);
+return refuse(validate21, instancePath+path107, 14);
 }
 }
 var valid0 = _errs6 === errors;
@@ -6135,12 +6093,12 @@ const _errs12 = errors;
 if(true){
 if(isString(data4)){
 if(!pattern39.test(data4)){
-vErrors = noted(vErrors, instancePath+path111, 66);
+vErrors = noted(vErrors, instancePath+path109, 66);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path111, 1);
+vErrors = noted(vErrors, instancePath+path109, 1);
 errors++;
 }
 }
@@ -6148,13 +6106,13 @@ var _valid0 = _errs12 === errors;
 valid2 = valid2 || _valid0;
 const _errs14 = errors;
 if(data4 !== null){
-vErrors = noted(vErrors, instancePath+path111, 9);
+vErrors = noted(vErrors, instancePath+path109, 9);
 errors++;
 }
 var _valid0 = _errs14 === errors;
 valid2 = valid2 || _valid0;
 if(!valid2){
-vErrors = noted(vErrors, instancePath+path111, 10);
+vErrors = noted(vErrors, instancePath+path109, 10);
 errors++;
 validate21.errors = vErrors;
 return false;
@@ -6182,7 +6140,7 @@ const _errs16 = errors;
 if(true){
 if(isArray(data5)){
 if(data5.length > 20000){
-return refuse(validate21, instancePath+path112, 67);
+return refuse(validate21, instancePath+path110, 67);
 }
 else {
 var valid3 = true;
@@ -6194,13 +6152,13 @@ if(true){
 if(isTable(data6)){
 let missing1;
 if(((((data6.kind === undefined) && (missing1 = "kind")) || ((data6.key === undefined) && (missing1 = "key"))) || ((data6.params === undefined) && (missing1 = "params"))) || ((data6.source === undefined) && (missing1 = "source"))){
-return refuse(validate21, instancePath+path113 + i1, lacking(missing1));
+return refuse(validate21, instancePath+path111 + i1, lacking(missing1));
 }
 else {
 const _errs20 = errors;
 for(const key1 in data6){
 if(!(func1.call(schema32.properties.resources.items.properties, key1))){
-return refuse(validate21, instancePath+path113 + i1, 0);
+return refuse(validate21, instancePath+path111 + i1, 0);
 break;
 }
 }
@@ -6211,11 +6169,11 @@ const _errs21 = errors;
 if(true){
 if(isString(data7)){
 if(!pattern40.test(data7)){
-return refuse(validate21, instancePath+path113 + i1+path114, 68);
+return refuse(validate21, instancePath+path111 + i1+path112, 68);
 }
 }
 else {
-return refuse(validate21, instancePath+path113 + i1+path114, 1);
+return refuse(validate21, instancePath+path111 + i1+path112, 1);
 }
 }
 var valid4 = _errs21 === errors;
@@ -6230,16 +6188,16 @@ const _errs23 = errors;
 if(true){
 if(isString(data8)){
 if(isLonger(data8, 4096)){
-return refuse(validate21, instancePath+path113 + i1+path115, 34);
+return refuse(validate21, instancePath+path111 + i1+path113, 34);
 }
 else {
 if(data8.length < 1){
-return refuse(validate21, instancePath+path113 + i1+path115, 21);
+return refuse(validate21, instancePath+path111 + i1+path113, 21);
 }
 }
 }
 else {
-return refuse(validate21, instancePath+path113 + i1+path115, 1);
+return refuse(validate21, instancePath+path111 + i1+path113, 1);
 }
 }
 var valid4 = _errs23 === errors;
@@ -6258,18 +6216,18 @@ const _errs27 = errors;
 if(true){
 if(isString(key2)){
 if(isLonger(key2, 4096)){
-vErrors = noted(vErrors, instancePath+path113 + i1+path116, 34);
+vErrors = noted(vErrors, instancePath+path111 + i1+path114, 34);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path113 + i1+path116, 1);
+vErrors = noted(vErrors, instancePath+path111 + i1+path114, 1);
 errors++;
 }
 }
 var valid5 = _errs27 === errors;
 if(!valid5){
-vErrors = noted(vErrors, instancePath+path113 + i1+path116, 65);
+vErrors = noted(vErrors, instancePath+path111 + i1+path114, 65);
 errors++;
 validate21.errors = vErrors;
 return false;
@@ -6279,7 +6237,7 @@ break;
 if(valid5){
 for(const key3 in data9){
 const _errs30 = errors;
-if(!(validate22(data9[key3], {instancePath:instancePath+path113 + i1+"/params/" + key3.replace(/[~/]/g, escaped)}))){
+if(!(validate22(data9[key3], {instancePath:instancePath+path111 + i1+"/params/" + key3.replace(/[~/]/g, escaped)}))){
 vErrors = vErrors === null ? validate22.errors : vErrors.concat(validate22.errors);
 errors = vErrors.length;
 }
@@ -6291,7 +6249,7 @@ break;
 }
 }
 else {
-return refuse(validate21, instancePath+path113 + i1+path116, 18);
+return refuse(validate21, instancePath+path111 + i1+path114, 18);
 }
 }
 var valid4 = _errs25 === errors;
@@ -6304,10 +6262,10 @@ if(data6.remove !== undefined){
 let data11 = data6.remove;
 const _errs31 = errors;
 if(!isString(data11)){
-return refuse(validate21, instancePath+path113 + i1+path117, 1);
+return refuse(validate21, instancePath+path111 + i1+path115, 1);
 }
 if(!(((data11 === "always") || (data11 === "keep")) || (data11 === "made"))){
-return refuse(validate21, instancePath+path113 + i1+path117, 50);
+return refuse(validate21, instancePath+path111 + i1+path115, 50);
 }
 var valid4 = _errs31 === errors;
 }
@@ -6319,10 +6277,10 @@ if(data6.parallel !== undefined){
 let data12 = data6.parallel;
 const _errs33 = errors;
 if(!isString(data12)){
-return refuse(validate21, instancePath+path113 + i1+path118, 1);
+return refuse(validate21, instancePath+path111 + i1+path116, 1);
 }
 if(!((data12 === "first") || (data12 === "next"))){
-return refuse(validate21, instancePath+path113 + i1+path118, 50);
+return refuse(validate21, instancePath+path111 + i1+path116, 50);
 }
 var valid4 = _errs33 === errors;
 }
@@ -6336,11 +6294,11 @@ const _errs35 = errors;
 if(true){
 if(isArray(data13)){
 if(data13.length > 64){
-return refuse(validate21, instancePath+path113 + i1+path119, 41);
+return refuse(validate21, instancePath+path111 + i1+path117, 41);
 }
 else {
 if(data13.length < 1){
-return refuse(validate21, instancePath+path113 + i1+path119, 42);
+return refuse(validate21, instancePath+path111 + i1+path117, 42);
 }
 else {
 var valid7 = true;
@@ -6351,16 +6309,16 @@ const _errs37 = errors;
 if(true){
 if(isString(data14)){
 if(isLonger(data14, 65536)){
-return refuse(validate21, instancePath+path113 + i1+path120 + i2, 27);
+return refuse(validate21, instancePath+path111 + i1+path118 + i2, 27);
 }
 else {
 if(data14.length < 1){
-return refuse(validate21, instancePath+path113 + i1+path120 + i2, 21);
+return refuse(validate21, instancePath+path111 + i1+path118 + i2, 21);
 }
 }
 }
 else {
-return refuse(validate21, instancePath+path113 + i1+path120 + i2, 1);
+return refuse(validate21, instancePath+path111 + i1+path118 + i2, 1);
 }
 }
 var valid7 = _errs37 === errors;
@@ -6372,7 +6330,7 @@ break;
 }
 }
 else {
-return refuse(validate21, instancePath+path113 + i1+path119, 14);
+return refuse(validate21, instancePath+path111 + i1+path117, 14);
 }
 }
 var valid4 = _errs35 === errors;
@@ -6385,10 +6343,10 @@ if(data6.guardWrites !== undefined){
 let data15 = data6.guardWrites;
 const _errs39 = errors;
 if(typeof data15 !== "boolean"){
-return refuse(validate21, instancePath+path113 + i1+path121, 28);
+return refuse(validate21, instancePath+path111 + i1+path119, 28);
 }
 if(true !== data15){
-return refuse(validate21, instancePath+path113 + i1+path121, 2);
+return refuse(validate21, instancePath+path111 + i1+path119, 2);
 }
 var valid4 = _errs39 === errors;
 }
@@ -6402,11 +6360,11 @@ const _errs41 = errors;
 if(true){
 if(isString(data16)){
 if(!pattern5.test(data16)){
-return refuse(validate21, instancePath+path113 + i1+path122, 8);
+return refuse(validate21, instancePath+path111 + i1+path120, 8);
 }
 }
 else {
-return refuse(validate21, instancePath+path113 + i1+path122, 1);
+return refuse(validate21, instancePath+path111 + i1+path120, 1);
 }
 }
 var valid4 = _errs41 === errors;
@@ -6423,7 +6381,7 @@ if(isTable(data17)){
 const _errs45 = errors;
 for(const key4 in data17){
 if(!((((((key4 === "files") || (key4 === "trees")) || (key4 === "edits")) || (key4 === "data")) || (key4 === "needs")) || (key4 === "clears"))){
-return refuse(validate21, instancePath+path113 + i1+path123, 0);
+return refuse(validate21, instancePath+path111 + i1+path121, 0);
 break;
 }
 }
@@ -6434,7 +6392,7 @@ const _errs46 = errors;
 if(true){
 if(isArray(data18)){
 if(data18.length > 100){
-return refuse(validate21, instancePath+path113 + i1+path124, 37);
+return refuse(validate21, instancePath+path111 + i1+path122, 37);
 }
 else {
 var valid9 = true;
@@ -6445,16 +6403,16 @@ const _errs48 = errors;
 if(true){
 if(isString(data19)){
 if(isLonger(data19, 4096)){
-return refuse(validate21, instancePath+path113 + i1+path125 + i3, 34);
+return refuse(validate21, instancePath+path111 + i1+path123 + i3, 34);
 }
 else {
 if(data19.length < 1){
-return refuse(validate21, instancePath+path113 + i1+path125 + i3, 21);
+return refuse(validate21, instancePath+path111 + i1+path123 + i3, 21);
 }
 }
 }
 else {
-return refuse(validate21, instancePath+path113 + i1+path125 + i3, 1);
+return refuse(validate21, instancePath+path111 + i1+path123 + i3, 1);
 }
 }
 var valid9 = _errs48 === errors;
@@ -6465,7 +6423,7 @@ break;
 }
 }
 else {
-return refuse(validate21, instancePath+path113 + i1+path124, 14);
+return refuse(validate21, instancePath+path111 + i1+path122, 14);
 }
 }
 var valid8 = _errs46 === errors;
@@ -6480,7 +6438,7 @@ const _errs50 = errors;
 if(true){
 if(isArray(data20)){
 if(data20.length > 100){
-return refuse(validate21, instancePath+path113 + i1+path126, 37);
+return refuse(validate21, instancePath+path111 + i1+path124, 37);
 }
 else {
 var valid10 = true;
@@ -6491,16 +6449,16 @@ const _errs52 = errors;
 if(true){
 if(isString(data21)){
 if(isLonger(data21, 4096)){
-return refuse(validate21, instancePath+path113 + i1+path127 + i4, 34);
+return refuse(validate21, instancePath+path111 + i1+path125 + i4, 34);
 }
 else {
 if(data21.length < 1){
-return refuse(validate21, instancePath+path113 + i1+path127 + i4, 21);
+return refuse(validate21, instancePath+path111 + i1+path125 + i4, 21);
 }
 }
 }
 else {
-return refuse(validate21, instancePath+path113 + i1+path127 + i4, 1);
+return refuse(validate21, instancePath+path111 + i1+path125 + i4, 1);
 }
 }
 var valid10 = _errs52 === errors;
@@ -6511,7 +6469,7 @@ break;
 }
 }
 else {
-return refuse(validate21, instancePath+path113 + i1+path126, 14);
+return refuse(validate21, instancePath+path111 + i1+path124, 14);
 }
 }
 var valid8 = _errs50 === errors;
@@ -6526,7 +6484,7 @@ const _errs54 = errors;
 if(true){
 if(isArray(data22)){
 if(data22.length > 100){
-return refuse(validate21, instancePath+path113 + i1+path128, 37);
+return refuse(validate21, instancePath+path111 + i1+path126, 37);
 }
 else {
 var valid11 = true;
@@ -6537,16 +6495,16 @@ const _errs56 = errors;
 if(true){
 if(isString(data23)){
 if(isLonger(data23, 4096)){
-return refuse(validate21, instancePath+path113 + i1+path129 + i5, 34);
+return refuse(validate21, instancePath+path111 + i1+path127 + i5, 34);
 }
 else {
 if(data23.length < 1){
-return refuse(validate21, instancePath+path113 + i1+path129 + i5, 21);
+return refuse(validate21, instancePath+path111 + i1+path127 + i5, 21);
 }
 }
 }
 else {
-return refuse(validate21, instancePath+path113 + i1+path129 + i5, 1);
+return refuse(validate21, instancePath+path111 + i1+path127 + i5, 1);
 }
 }
 var valid11 = _errs56 === errors;
@@ -6557,7 +6515,7 @@ break;
 }
 }
 else {
-return refuse(validate21, instancePath+path113 + i1+path128, 14);
+return refuse(validate21, instancePath+path111 + i1+path126, 14);
 }
 }
 var valid8 = _errs54 === errors;
@@ -6572,7 +6530,7 @@ const _errs58 = errors;
 if(true){
 if(isArray(data24)){
 if(data24.length > 100){
-return refuse(validate21, instancePath+path113 + i1+path130, 37);
+return refuse(validate21, instancePath+path111 + i1+path128, 37);
 }
 else {
 var valid12 = true;
@@ -6583,16 +6541,16 @@ const _errs60 = errors;
 if(true){
 if(isString(data25)){
 if(isLonger(data25, 4096)){
-return refuse(validate21, instancePath+path113 + i1+path131 + i6, 34);
+return refuse(validate21, instancePath+path111 + i1+path129 + i6, 34);
 }
 else {
 if(data25.length < 1){
-return refuse(validate21, instancePath+path113 + i1+path131 + i6, 21);
+return refuse(validate21, instancePath+path111 + i1+path129 + i6, 21);
 }
 }
 }
 else {
-return refuse(validate21, instancePath+path113 + i1+path131 + i6, 1);
+return refuse(validate21, instancePath+path111 + i1+path129 + i6, 1);
 }
 }
 var valid12 = _errs60 === errors;
@@ -6603,7 +6561,7 @@ break;
 }
 }
 else {
-return refuse(validate21, instancePath+path113 + i1+path130, 14);
+return refuse(validate21, instancePath+path111 + i1+path128, 14);
 }
 }
 var valid8 = _errs58 === errors;
@@ -6618,7 +6576,7 @@ const _errs62 = errors;
 if(true){
 if(isArray(data26)){
 if(data26.length > 100){
-return refuse(validate21, instancePath+path113 + i1+path132, 37);
+return refuse(validate21, instancePath+path111 + i1+path130, 37);
 }
 else {
 var valid13 = true;
@@ -6629,16 +6587,16 @@ const _errs64 = errors;
 if(true){
 if(isString(data27)){
 if(isLonger(data27, 4096)){
-return refuse(validate21, instancePath+path113 + i1+path133 + i7, 34);
+return refuse(validate21, instancePath+path111 + i1+path131 + i7, 34);
 }
 else {
 if(data27.length < 1){
-return refuse(validate21, instancePath+path113 + i1+path133 + i7, 21);
+return refuse(validate21, instancePath+path111 + i1+path131 + i7, 21);
 }
 }
 }
 else {
-return refuse(validate21, instancePath+path113 + i1+path133 + i7, 1);
+return refuse(validate21, instancePath+path111 + i1+path131 + i7, 1);
 }
 }
 var valid13 = _errs64 === errors;
@@ -6649,7 +6607,7 @@ break;
 }
 }
 else {
-return refuse(validate21, instancePath+path113 + i1+path132, 14);
+return refuse(validate21, instancePath+path111 + i1+path130, 14);
 }
 }
 var valid8 = _errs62 === errors;
@@ -6664,7 +6622,7 @@ const _errs66 = errors;
 if(true){
 if(isArray(data28)){
 if(data28.length > 100){
-return refuse(validate21, instancePath+path113 + i1+path134, 37);
+return refuse(validate21, instancePath+path111 + i1+path132, 37);
 }
 else {
 var valid14 = true;
@@ -6675,16 +6633,16 @@ const _errs68 = errors;
 if(true){
 if(isString(data29)){
 if(isLonger(data29, 4096)){
-return refuse(validate21, instancePath+path113 + i1+path135 + i8, 34);
+return refuse(validate21, instancePath+path111 + i1+path133 + i8, 34);
 }
 else {
 if(data29.length < 1){
-return refuse(validate21, instancePath+path113 + i1+path135 + i8, 21);
+return refuse(validate21, instancePath+path111 + i1+path133 + i8, 21);
 }
 }
 }
 else {
-return refuse(validate21, instancePath+path113 + i1+path135 + i8, 1);
+return refuse(validate21, instancePath+path111 + i1+path133 + i8, 1);
 }
 }
 var valid14 = _errs68 === errors;
@@ -6695,7 +6653,7 @@ break;
 }
 }
 else {
-return refuse(validate21, instancePath+path113 + i1+path134, 14);
+return refuse(validate21, instancePath+path111 + i1+path132, 14);
 }
 }
 var valid8 = _errs66 === errors;
@@ -6711,7 +6669,7 @@ var valid8 = true;
 }
 }
 else {
-return refuse(validate21, instancePath+path113 + i1+path123, 18);
+return refuse(validate21, instancePath+path111 + i1+path121, 18);
 }
 }
 var valid4 = _errs43 === errors;
@@ -6727,13 +6685,13 @@ if(true){
 if(isTable(data30)){
 let missing2;
 if((((data30.file === undefined) && (missing2 = "file")) || ((data30.line === undefined) && (missing2 = "line"))) || ((data30.column === undefined) && (missing2 = "column"))){
-return refuse(validate21, instancePath+path113 + i1+path136, lacking(missing2));
+return refuse(validate21, instancePath+path111 + i1+path134, lacking(missing2));
 }
 else {
 const _errs72 = errors;
 for(const key5 in data30){
 if(!(((key5 === "file") || (key5 === "line")) || (key5 === "column"))){
-return refuse(validate21, instancePath+path113 + i1+path136, 0);
+return refuse(validate21, instancePath+path111 + i1+path134, 0);
 break;
 }
 }
@@ -6744,11 +6702,11 @@ const _errs73 = errors;
 if(true){
 if(isString(data31)){
 if(isLonger(data31, 4096)){
-return refuse(validate21, instancePath+path113 + i1+path137, 34);
+return refuse(validate21, instancePath+path111 + i1+path135, 34);
 }
 }
 else {
-return refuse(validate21, instancePath+path113 + i1+path137, 1);
+return refuse(validate21, instancePath+path111 + i1+path135, 1);
 }
 }
 var valid15 = _errs73 === errors;
@@ -6761,16 +6719,16 @@ if(data30.line !== undefined){
 let data32 = data30.line;
 const _errs75 = errors;
 if(!(isInteger(data32))){
-return refuse(validate21, instancePath+path113 + i1+path138, 3);
+return refuse(validate21, instancePath+path111 + i1+path136, 3);
 }
 if(errors === _errs75){
 if(isNumber(data32)){
 if(data32 > 9007199254740991 || isNaN(data32)){
-return refuse(validate21, instancePath+path113 + i1+path138, 4);
+return refuse(validate21, instancePath+path111 + i1+path136, 4);
 }
 else {
 if(data32 < 1 || isNaN(data32)){
-return refuse(validate21, instancePath+path113 + i1+path138, 5);
+return refuse(validate21, instancePath+path111 + i1+path136, 5);
 }
 }
 }
@@ -6785,16 +6743,16 @@ if(data30.column !== undefined){
 let data33 = data30.column;
 const _errs77 = errors;
 if(!(isInteger(data33))){
-return refuse(validate21, instancePath+path113 + i1+path139, 3);
+return refuse(validate21, instancePath+path111 + i1+path137, 3);
 }
 if(errors === _errs77){
 if(isNumber(data33)){
 if(data33 > 9007199254740991 || isNaN(data33)){
-return refuse(validate21, instancePath+path113 + i1+path139, 4);
+return refuse(validate21, instancePath+path111 + i1+path137, 4);
 }
 else {
 if(data33 < 1 || isNaN(data33)){
-return refuse(validate21, instancePath+path113 + i1+path139, 5);
+return refuse(validate21, instancePath+path111 + i1+path137, 5);
 }
 }
 }
@@ -6810,7 +6768,7 @@ var valid15 = true;
 }
 }
 else {
-return refuse(validate21, instancePath+path113 + i1+path136, 18);
+return refuse(validate21, instancePath+path111 + i1+path134, 18);
 }
 }
 var valid4 = _errs70 === errors;
@@ -6831,7 +6789,7 @@ var valid4 = true;
 }
 }
 else {
-return refuse(validate21, instancePath+path113 + i1, 18);
+return refuse(validate21, instancePath+path111 + i1, 18);
 }
 }
 var valid3 = _errs18 === errors;
@@ -6842,7 +6800,7 @@ break;
 }
 }
 else {
-return refuse(validate21, instancePath+path112, 14);
+return refuse(validate21, instancePath+path110, 14);
 }
 }
 var valid0 = _errs16 === errors;
@@ -6857,7 +6815,7 @@ const _errs79 = errors;
 if(true){
 if(isArray(data34)){
 if(data34.length > 20000){
-return refuse(validate21, instancePath+path140, 67);
+return refuse(validate21, instancePath+path138, 67);
 }
 else {
 var valid16 = true;
@@ -6869,13 +6827,13 @@ if(true){
 if(isTable(data35)){
 let missing3;
 if(((data35.id === undefined) && (missing3 = "id")) || ((data35.instance === undefined) && (missing3 = "instance"))){
-return refuse(validate21, instancePath+path141 + i9, lacking(missing3));
+return refuse(validate21, instancePath+path139 + i9, lacking(missing3));
 }
 else {
 const _errs83 = errors;
 for(const key6 in data35){
 if(!((key6 === "id") || (key6 === "instance"))){
-return refuse(validate21, instancePath+path141 + i9, 0);
+return refuse(validate21, instancePath+path139 + i9, 0);
 break;
 }
 }
@@ -6886,16 +6844,16 @@ const _errs84 = errors;
 if(true){
 if(isString(data36)){
 if(isLonger(data36, 4200)){
-return refuse(validate21, instancePath+path141 + i9+path17, 69);
+return refuse(validate21, instancePath+path139 + i9+path17, 69);
 }
 else {
 if(data36.length < 6 && [...data36].length < 3){
-return refuse(validate21, instancePath+path141 + i9+path17, 70);
+return refuse(validate21, instancePath+path139 + i9+path17, 70);
 }
 }
 }
 else {
-return refuse(validate21, instancePath+path141 + i9+path17, 1);
+return refuse(validate21, instancePath+path139 + i9+path17, 1);
 }
 }
 var valid17 = _errs84 === errors;
@@ -6910,11 +6868,11 @@ const _errs86 = errors;
 if(true){
 if(isString(data37)){
 if(!pattern11.test(data37)){
-return refuse(validate21, instancePath+path141 + i9+path18, 22);
+return refuse(validate21, instancePath+path139 + i9+path18, 22);
 }
 }
 else {
-return refuse(validate21, instancePath+path141 + i9+path18, 1);
+return refuse(validate21, instancePath+path139 + i9+path18, 1);
 }
 }
 var valid17 = _errs86 === errors;
@@ -6927,7 +6885,7 @@ var valid17 = true;
 }
 }
 else {
-return refuse(validate21, instancePath+path141 + i9, 18);
+return refuse(validate21, instancePath+path139 + i9, 18);
 }
 }
 var valid16 = _errs81 === errors;
@@ -6938,7 +6896,7 @@ break;
 }
 }
 else {
-return refuse(validate21, instancePath+path140, 14);
+return refuse(validate21, instancePath+path138, 14);
 }
 }
 var valid0 = _errs79 === errors;
@@ -6953,11 +6911,11 @@ const _errs88 = errors;
 if(true){
 if(isString(data38)){
 if(!pattern5.test(data38)){
-return refuse(validate21, instancePath+path142, 8);
+return refuse(validate21, instancePath+path140, 8);
 }
 }
 else {
-return refuse(validate21, instancePath+path142, 1);
+return refuse(validate21, instancePath+path140, 1);
 }
 }
 var valid0 = _errs88 === errors;
@@ -6972,7 +6930,7 @@ const _errs90 = errors;
 if(true){
 if(isArray(data39)){
 if(data39.length > 1000){
-return refuse(validate21, instancePath+path143, 30);
+return refuse(validate21, instancePath+path141, 30);
 }
 else {
 var valid18 = true;
@@ -6984,13 +6942,13 @@ if(true){
 if(isTable(data40)){
 let missing4;
 if(((data40.name === undefined) && (missing4 = "name")) || ((data40.version === undefined) && (missing4 = "version"))){
-return refuse(validate21, instancePath+path144 + i10, lacking(missing4));
+return refuse(validate21, instancePath+path142 + i10, lacking(missing4));
 }
 else {
 const _errs94 = errors;
 for(const key7 in data40){
 if(!((key7 === "name") || (key7 === "version"))){
-return refuse(validate21, instancePath+path144 + i10, 0);
+return refuse(validate21, instancePath+path142 + i10, 0);
 break;
 }
 }
@@ -7001,16 +6959,16 @@ const _errs95 = errors;
 if(true){
 if(isString(data41)){
 if(!pattern13.test(data41)){
-return refuse(validate21, instancePath+path144 + i10+path22, 24);
+return refuse(validate21, instancePath+path142 + i10+path22, 24);
 }
 else {
 if(isLonger(data41, 200)){
-return refuse(validate21, instancePath+path144 + i10+path22, 25);
+return refuse(validate21, instancePath+path142 + i10+path22, 25);
 }
 }
 }
 else {
-return refuse(validate21, instancePath+path144 + i10+path22, 1);
+return refuse(validate21, instancePath+path142 + i10+path22, 1);
 }
 }
 var valid19 = _errs95 === errors;
@@ -7023,16 +6981,16 @@ if(data40.version !== undefined){
 let data42 = data40.version;
 const _errs97 = errors;
 if(!(isInteger(data42))){
-return refuse(validate21, instancePath+path144 + i10+path23, 3);
+return refuse(validate21, instancePath+path142 + i10+path23, 3);
 }
 if(errors === _errs97){
 if(isNumber(data42)){
 if(data42 > 9007199254740991 || isNaN(data42)){
-return refuse(validate21, instancePath+path144 + i10+path23, 4);
+return refuse(validate21, instancePath+path142 + i10+path23, 4);
 }
 else {
 if(data42 < 1 || isNaN(data42)){
-return refuse(validate21, instancePath+path144 + i10+path23, 5);
+return refuse(validate21, instancePath+path142 + i10+path23, 5);
 }
 }
 }
@@ -7047,7 +7005,7 @@ var valid19 = true;
 }
 }
 else {
-return refuse(validate21, instancePath+path144 + i10, 18);
+return refuse(validate21, instancePath+path142 + i10, 18);
 }
 }
 var valid18 = _errs92 === errors;
@@ -7058,7 +7016,7 @@ break;
 }
 }
 else {
-return refuse(validate21, instancePath+path143, 14);
+return refuse(validate21, instancePath+path141, 14);
 }
 }
 var valid0 = _errs90 === errors;
@@ -7113,16 +7071,16 @@ let data0 = data.path;
 if(true){
 if(isString(data0)){
 if(!pattern45.test(data0)){
-return refuse(validate24, instancePath+path71, 71);
+return refuse(validate24, instancePath+path69, 71);
 }
 else {
 if(isLonger(data0, 4096)){
-return refuse(validate24, instancePath+path71, 34);
+return refuse(validate24, instancePath+path69, 34);
 }
 }
 }
 else {
-return refuse(validate24, instancePath+path71, 1);
+return refuse(validate24, instancePath+path69, 1);
 }
 }
 }
@@ -7191,16 +7149,16 @@ let data1 = data.path;
 if(true){
 if(isString(data1)){
 if(!pattern45.test(data1)){
-return refuse(validate25, instancePath+path71, 71);
+return refuse(validate25, instancePath+path69, 71);
 }
 else {
 if(isLonger(data1, 4096)){
-return refuse(validate25, instancePath+path71, 34);
+return refuse(validate25, instancePath+path69, 34);
 }
 }
 }
 else {
-return refuse(validate25, instancePath+path71, 1);
+return refuse(validate25, instancePath+path69, 1);
 }
 }
 }
@@ -7272,11 +7230,11 @@ let data1 = data.uris;
 if(true){
 if(isArray(data1)){
 if(data1.length > 20){
-return refuse(validate26, instancePath+path145, 75);
+return refuse(validate26, instancePath+path143, 75);
 }
 else {
 if(data1.length < 1){
-return refuse(validate26, instancePath+path145, 42);
+return refuse(validate26, instancePath+path143, 42);
 }
 else {
 const len0 = data1.length;
@@ -7285,16 +7243,61 @@ let data2 = data1[i0];
 if(true){
 if(isString(data2)){
 if(!pattern49.test(data2)){
-return refuse(validate26, instancePath+path146 + i0, 76);
+return refuse(validate26, instancePath+path144 + i0, 76);
 }
 else {
 if(isLonger(data2, 1024)){
-return refuse(validate26, instancePath+path146 + i0, 40);
+return refuse(validate26, instancePath+path144 + i0, 40);
 }
 }
 }
 else {
-return refuse(validate26, instancePath+path146 + i0, 1);
+return refuse(validate26, instancePath+path144 + i0, 1);
+}
+}
+if(!true){
+break;
+}
+}
+}
+}
+}
+else {
+return refuse(validate26, instancePath+path143, 14);
+}
+}
+}
+else {
+}
+if(true){
+if(data.suites !== undefined){
+let data3 = data.suites;
+if(true){
+if(isArray(data3)){
+if(data3.length > 20){
+return refuse(validate26, instancePath+path145, 75);
+}
+else {
+if(data3.length < 1){
+return refuse(validate26, instancePath+path145, 42);
+}
+else {
+const len1 = data3.length;
+for(let i1=0; i1<len1; i1++){
+let data4 = data3[i1];
+if(true){
+if(isString(data4)){
+if(!pattern50.test(data4)){
+return refuse(validate26, instancePath+path146 + i1, 77);
+}
+else {
+if(isLonger(data4, 200)){
+return refuse(validate26, instancePath+path146 + i1, 25);
+}
+}
+}
+else {
+return refuse(validate26, instancePath+path146 + i1, 1);
 }
 }
 if(!true){
@@ -7312,56 +7315,11 @@ return refuse(validate26, instancePath+path145, 14);
 else {
 }
 if(true){
-if(data.suites !== undefined){
-let data3 = data.suites;
-if(true){
-if(isArray(data3)){
-if(data3.length > 20){
-return refuse(validate26, instancePath+path147, 75);
-}
-else {
-if(data3.length < 1){
-return refuse(validate26, instancePath+path147, 42);
-}
-else {
-const len1 = data3.length;
-for(let i1=0; i1<len1; i1++){
-let data4 = data3[i1];
-if(true){
-if(isString(data4)){
-if(!pattern50.test(data4)){
-return refuse(validate26, instancePath+path148 + i1, 77);
-}
-else {
-if(isLonger(data4, 200)){
-return refuse(validate26, instancePath+path148 + i1, 25);
-}
-}
-}
-else {
-return refuse(validate26, instancePath+path148 + i1, 1);
-}
-}
-if(!true){
-break;
-}
-}
-}
-}
-}
-else {
-return refuse(validate26, instancePath+path147, 14);
-}
-}
-}
-else {
-}
-if(true){
 let data5 = data.components;
 if(true){
 if(isArray(data5)){
 if(data5.length > 50){
-return refuse(validate26, instancePath+path149, 78);
+return refuse(validate26, instancePath+path147, 78);
 }
 else {
 const len2 = data5.length;
@@ -7370,17 +7328,44 @@ let data6 = data5[i2];
 if(true){
 if(isString(data6)){
 if(!pattern50.test(data6)){
-return refuse(validate26, instancePath+path150 + i2, 77);
+return refuse(validate26, instancePath+path148 + i2, 77);
 }
 else {
 if(isLonger(data6, 200)){
-return refuse(validate26, instancePath+path150 + i2, 25);
+return refuse(validate26, instancePath+path148 + i2, 25);
 }
 }
 }
 else {
-return refuse(validate26, instancePath+path150 + i2, 1);
+return refuse(validate26, instancePath+path148 + i2, 1);
 }
+}
+if(!true){
+break;
+}
+}
+}
+}
+else {
+return refuse(validate26, instancePath+path147, 14);
+}
+}
+if(true){
+let data7 = data.types;
+if(true){
+if(isArray(data7)){
+if(data7.length < 1){
+return refuse(validate26, instancePath+path149, 42);
+}
+else {
+const len3 = data7.length;
+for(let i3=0; i3<len3; i3++){
+let data8 = data7[i3];
+if(!isString(data8)){
+return refuse(validate26, instancePath+path150 + i3, 1);
+}
+if(!((data8 === "deb") || (data8 === "deb-src"))){
+return refuse(validate26, instancePath+path150 + i3, 50);
 }
 if(!true){
 break;
@@ -7393,21 +7378,30 @@ return refuse(validate26, instancePath+path149, 14);
 }
 }
 if(true){
-let data7 = data.types;
+let data9 = data.architectures;
 if(true){
-if(isArray(data7)){
-if(data7.length < 1){
-return refuse(validate26, instancePath+path151, 42);
+if(isArray(data9)){
+if(data9.length > 20){
+return refuse(validate26, instancePath+path151, 75);
 }
 else {
-const len3 = data7.length;
-for(let i3=0; i3<len3; i3++){
-let data8 = data7[i3];
-if(!isString(data8)){
-return refuse(validate26, instancePath+path152 + i3, 1);
+const len4 = data9.length;
+for(let i4=0; i4<len4; i4++){
+let data10 = data9[i4];
+if(true){
+if(isString(data10)){
+if(!pattern50.test(data10)){
+return refuse(validate26, instancePath+path152 + i4, 77);
 }
-if(!((data8 === "deb") || (data8 === "deb-src"))){
-return refuse(validate26, instancePath+path152 + i3, 50);
+else {
+if(isLonger(data10, 200)){
+return refuse(validate26, instancePath+path152 + i4, 25);
+}
+}
+}
+else {
+return refuse(validate26, instancePath+path152 + i4, 1);
+}
 }
 if(!true){
 break;
@@ -7420,57 +7414,21 @@ return refuse(validate26, instancePath+path151, 14);
 }
 }
 if(true){
-let data9 = data.architectures;
-if(true){
-if(isArray(data9)){
-if(data9.length > 20){
-return refuse(validate26, instancePath+path153, 75);
-}
-else {
-const len4 = data9.length;
-for(let i4=0; i4<len4; i4++){
-let data10 = data9[i4];
-if(true){
-if(isString(data10)){
-if(!pattern50.test(data10)){
-return refuse(validate26, instancePath+path154 + i4, 77);
-}
-else {
-if(isLonger(data10, 200)){
-return refuse(validate26, instancePath+path154 + i4, 25);
-}
-}
-}
-else {
-return refuse(validate26, instancePath+path154 + i4, 1);
-}
-}
-if(!true){
-break;
-}
-}
-}
-}
-else {
-return refuse(validate26, instancePath+path153, 14);
-}
-}
-if(true){
 if(data.key !== undefined){
 let data11 = data.key;
 if(true){
 if(isString(data11)){
 if(!pattern53.test(data11)){
-return refuse(validate26, instancePath+path115, 79);
+return refuse(validate26, instancePath+path113, 79);
 }
 else {
 if(isLonger(data11, 200000)){
-return refuse(validate26, instancePath+path115, 80);
+return refuse(validate26, instancePath+path113, 80);
 }
 }
 }
 else {
-return refuse(validate26, instancePath+path115, 1);
+return refuse(validate26, instancePath+path113, 1);
 }
 }
 }
@@ -7482,16 +7440,16 @@ let data12 = data.keyFile;
 if(true){
 if(isString(data12)){
 if(!pattern45.test(data12)){
-return refuse(validate26, instancePath+path155, 71);
+return refuse(validate26, instancePath+path153, 71);
 }
 else {
 if(isLonger(data12, 4096)){
-return refuse(validate26, instancePath+path155, 34);
+return refuse(validate26, instancePath+path153, 34);
 }
 }
 }
 else {
-return refuse(validate26, instancePath+path155, 1);
+return refuse(validate26, instancePath+path153, 1);
 }
 }
 }
@@ -7501,10 +7459,10 @@ if(true){
 if(data.trusted !== undefined){
 let data13 = data.trusted;
 if(typeof data13 !== "boolean"){
-return refuse(validate26, instancePath+path156, 28);
+return refuse(validate26, instancePath+path154, 28);
 }
 if(true !== data13){
-return refuse(validate26, instancePath+path156, 2);
+return refuse(validate26, instancePath+path154, 2);
 }
 }
 else {
@@ -7595,16 +7553,16 @@ const _errs2 = errors;
 if(true){
 if(isString(data0)){
 if(!pattern45.test(data0)){
-return refuse(validate27, instancePath+path71, 71);
+return refuse(validate27, instancePath+path69, 71);
 }
 else {
 if(isLonger(data0, 4096)){
-return refuse(validate27, instancePath+path71, 34);
+return refuse(validate27, instancePath+path69, 34);
 }
 }
 }
 else {
-return refuse(validate27, instancePath+path71, 1);
+return refuse(validate27, instancePath+path69, 1);
 }
 }
 var valid0 = _errs2 === errors;
@@ -7643,11 +7601,11 @@ const _errs6 = errors;
 if(true){
 if(isString(data2)){
 if(!pattern5.test(data2)){
-return refuse(validate27, instancePath+path157, 8);
+return refuse(validate27, instancePath+path155, 8);
 }
 }
 else {
-return refuse(validate27, instancePath+path157, 1);
+return refuse(validate27, instancePath+path155, 1);
 }
 }
 var valid0 = _errs6 === errors;
@@ -7662,16 +7620,16 @@ const _errs8 = errors;
 if(true){
 if(isString(data3)){
 if(!pattern58.test(data3)){
-return refuse(validate27, instancePath+path68, 82);
+return refuse(validate27, instancePath+path66, 82);
 }
 else {
 if(isLonger(data3, 4096)){
-return refuse(validate27, instancePath+path68, 34);
+return refuse(validate27, instancePath+path66, 34);
 }
 }
 }
 else {
-return refuse(validate27, instancePath+path68, 1);
+return refuse(validate27, instancePath+path66, 1);
 }
 }
 var valid0 = _errs8 === errors;
@@ -7689,18 +7647,18 @@ const _errs12 = errors;
 if(true){
 if(isString(key1)){
 if(!pattern59.test(key1)){
-vErrors = noted(vErrors, instancePath+path69, 83);
+vErrors = noted(vErrors, instancePath+path67, 83);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path69, 1);
+vErrors = noted(vErrors, instancePath+path67, 1);
 errors++;
 }
 }
 var valid1 = _errs12 === errors;
 if(!valid1){
-vErrors = noted(vErrors, instancePath+path69, 65);
+vErrors = noted(vErrors, instancePath+path67, 65);
 errors++;
 validate27.errors = vErrors;
 return false;
@@ -7714,11 +7672,11 @@ const _errs15 = errors;
 if(true){
 if(isString(data5)){
 if(isLonger(data5, 8192)){
-return refuse(validate27, instancePath+path158 + key2.replace(/[~/]/g, escaped), 62);
+return refuse(validate27, instancePath+path156 + key2.replace(/[~/]/g, escaped), 62);
 }
 }
 else {
-return refuse(validate27, instancePath+path158 + key2.replace(/[~/]/g, escaped), 1);
+return refuse(validate27, instancePath+path156 + key2.replace(/[~/]/g, escaped), 1);
 }
 }
 var valid2 = _errs15 === errors;
@@ -7729,7 +7687,7 @@ break;
 }
 }
 else {
-return refuse(validate27, instancePath+path69, 18);
+return refuse(validate27, instancePath+path67, 18);
 }
 }
 var valid0 = _errs10 === errors;
@@ -7738,10 +7696,10 @@ if(data.format !== undefined){
 let data6 = data.format;
 const _errs17 = errors;
 if(!isString(data6)){
-return refuse(validate27, instancePath+path159, 1);
+return refuse(validate27, instancePath+path157, 1);
 }
 if(!(((((((data6 === "tar") || (data6 === "tar.gz")) || (data6 === "tar.xz")) || (data6 === "tar.zst")) || (data6 === "zip")) || (data6 === "deb")) || (data6 === "file"))){
-return refuse(validate27, instancePath+path159, 50);
+return refuse(validate27, instancePath+path157, 50);
 }
 var valid0 = _errs17 === errors;
 }
@@ -7755,16 +7713,16 @@ const _errs19 = errors;
 if(true){
 if(isString(data7)){
 if(!pattern56.test(data7)){
-return refuse(validate27, instancePath+path72, 81);
+return refuse(validate27, instancePath+path70, 81);
 }
 else {
 if(isLonger(data7, 200)){
-return refuse(validate27, instancePath+path72, 25);
+return refuse(validate27, instancePath+path70, 25);
 }
 }
 }
 else {
-return refuse(validate27, instancePath+path72, 1);
+return refuse(validate27, instancePath+path70, 1);
 }
 }
 var valid0 = _errs19 === errors;
@@ -7776,16 +7734,16 @@ if(valid0){
 let data8 = data.mode;
 const _errs21 = errors;
 if(!(isInteger(data8))){
-return refuse(validate27, instancePath+path160, 3);
+return refuse(validate27, instancePath+path158, 3);
 }
 if(errors === _errs21){
 if(isNumber(data8)){
 if(data8 > 4095 || isNaN(data8)){
-return refuse(validate27, instancePath+path160, 84);
+return refuse(validate27, instancePath+path158, 84);
 }
 else {
 if(data8 < 0 || isNaN(data8)){
-return refuse(validate27, instancePath+path160, 7);
+return refuse(validate27, instancePath+path158, 7);
 }
 }
 }
@@ -7795,16 +7753,16 @@ if(valid0){
 let data9 = data.strip;
 const _errs23 = errors;
 if(!(isInteger(data9))){
-return refuse(validate27, instancePath+path161, 3);
+return refuse(validate27, instancePath+path159, 3);
 }
 if(errors === _errs23){
 if(isNumber(data9)){
 if(data9 > 10 || isNaN(data9)){
-return refuse(validate27, instancePath+path161, 85);
+return refuse(validate27, instancePath+path159, 85);
 }
 else {
 if(data9 < 0 || isNaN(data9)){
-return refuse(validate27, instancePath+path161, 7);
+return refuse(validate27, instancePath+path159, 7);
 }
 }
 }
@@ -7820,16 +7778,16 @@ if(valid0){
 let data11 = data.keep;
 const _errs27 = errors;
 if(!(isInteger(data11))){
-return refuse(validate27, instancePath+path162, 3);
+return refuse(validate27, instancePath+path160, 3);
 }
 if(errors === _errs27){
 if(isNumber(data11)){
 if(data11 > 100 || isNaN(data11)){
-return refuse(validate27, instancePath+path162, 86);
+return refuse(validate27, instancePath+path160, 86);
 }
 else {
 if(data11 < 1 || isNaN(data11)){
-return refuse(validate27, instancePath+path162, 5);
+return refuse(validate27, instancePath+path160, 5);
 }
 }
 }
@@ -7841,7 +7799,7 @@ const _errs29 = errors;
 if(true){
 if(isArray(data12)){
 if(data12.length > 100){
-return refuse(validate27, instancePath+path163, 37);
+return refuse(validate27, instancePath+path161, 37);
 }
 else {
 var valid3 = true;
@@ -7852,11 +7810,11 @@ const _errs31 = errors;
 if(true){
 if(isString(data13)){
 if(!pattern5.test(data13)){
-return refuse(validate27, instancePath+path164 + i0, 8);
+return refuse(validate27, instancePath+path162 + i0, 8);
 }
 }
 else {
-return refuse(validate27, instancePath+path164 + i0, 1);
+return refuse(validate27, instancePath+path162 + i0, 1);
 }
 }
 var valid3 = _errs31 === errors;
@@ -7867,7 +7825,7 @@ break;
 }
 }
 else {
-return refuse(validate27, instancePath+path163, 14);
+return refuse(validate27, instancePath+path161, 14);
 }
 }
 var valid0 = _errs29 === errors;
@@ -7877,11 +7835,11 @@ const _errs33 = errors;
 if(true){
 if(isString(data14)){
 if(!pattern62.test(data14)){
-return refuse(validate27, instancePath+path165, 87);
+return refuse(validate27, instancePath+path163, 87);
 }
 }
 else {
-return refuse(validate27, instancePath+path165, 1);
+return refuse(validate27, instancePath+path163, 1);
 }
 }
 var valid0 = _errs33 === errors;
@@ -7891,11 +7849,11 @@ const _errs35 = errors;
 if(true){
 if(isString(data15)){
 if(!pattern62.test(data15)){
-return refuse(validate27, instancePath+path78, 87);
+return refuse(validate27, instancePath+path76, 87);
 }
 }
 else {
-return refuse(validate27, instancePath+path78, 1);
+return refuse(validate27, instancePath+path76, 1);
 }
 }
 var valid0 = _errs35 === errors;
@@ -7909,16 +7867,16 @@ if(valid0){
 let data17 = data.maxBytes;
 const _errs39 = errors;
 if(!(isInteger(data17))){
-return refuse(validate27, instancePath+path166, 3);
+return refuse(validate27, instancePath+path164, 3);
 }
 if(errors === _errs39){
 if(isNumber(data17)){
 if(data17 > 1099511627776 || isNaN(data17)){
-return refuse(validate27, instancePath+path166, 88);
+return refuse(validate27, instancePath+path164, 88);
 }
 else {
 if(data17 < 1 || isNaN(data17)){
-return refuse(validate27, instancePath+path166, 5);
+return refuse(validate27, instancePath+path164, 5);
 }
 }
 }
@@ -7928,16 +7886,16 @@ if(valid0){
 let data18 = data.maxEntries;
 const _errs41 = errors;
 if(!(isInteger(data18))){
-return refuse(validate27, instancePath+path167, 3);
+return refuse(validate27, instancePath+path165, 3);
 }
 if(errors === _errs41){
 if(isNumber(data18)){
 if(data18 > 1000000 || isNaN(data18)){
-return refuse(validate27, instancePath+path167, 89);
+return refuse(validate27, instancePath+path165, 89);
 }
 else {
 if(data18 < 1 || isNaN(data18)){
-return refuse(validate27, instancePath+path167, 5);
+return refuse(validate27, instancePath+path165, 5);
 }
 }
 }
@@ -7947,16 +7905,16 @@ if(valid0){
 let data19 = data.timeoutMs;
 const _errs43 = errors;
 if(!(isInteger(data19))){
-return refuse(validate27, instancePath+path67, 3);
+return refuse(validate27, instancePath+path65, 3);
 }
 if(errors === _errs43){
 if(isNumber(data19)){
 if(data19 > 86400000 || isNaN(data19)){
-return refuse(validate27, instancePath+path67, 58);
+return refuse(validate27, instancePath+path65, 58);
 }
 else {
 if(data19 < 1000 || isNaN(data19)){
-return refuse(validate27, instancePath+path67, 16);
+return refuse(validate27, instancePath+path65, 16);
 }
 }
 }
@@ -8042,11 +8000,11 @@ const _errs4 = errors;
 if(true){
 if(isArray(data1)){
 if(data1.length > 256){
-return refuse(validate28, instancePath+path89, 52);
+return refuse(validate28, instancePath+path87, 52);
 }
 else {
 if(data1.length < 1){
-return refuse(validate28, instancePath+path89, 42);
+return refuse(validate28, instancePath+path87, 42);
 }
 else {
 var valid1 = true;
@@ -8057,11 +8015,11 @@ const _errs6 = errors;
 if(true){
 if(isString(data2)){
 if(isLonger(data2, 65536)){
-return refuse(validate28, instancePath+path168 + i0, 27);
+return refuse(validate28, instancePath+path166 + i0, 27);
 }
 }
 else {
-return refuse(validate28, instancePath+path168 + i0, 1);
+return refuse(validate28, instancePath+path166 + i0, 1);
 }
 }
 var valid1 = _errs6 === errors;
@@ -8073,7 +8031,7 @@ break;
 }
 }
 else {
-return refuse(validate28, instancePath+path89, 14);
+return refuse(validate28, instancePath+path87, 14);
 }
 }
 var valid0 = _errs4 === errors;
@@ -8088,16 +8046,16 @@ const _errs8 = errors;
 if(true){
 if(isString(data3)){
 if(!pattern45.test(data3)){
-return refuse(validate28, instancePath+path71, 71);
+return refuse(validate28, instancePath+path69, 71);
 }
 else {
 if(isLonger(data3, 4096)){
-return refuse(validate28, instancePath+path71, 34);
+return refuse(validate28, instancePath+path69, 34);
 }
 }
 }
 else {
-return refuse(validate28, instancePath+path71, 1);
+return refuse(validate28, instancePath+path69, 1);
 }
 }
 var valid0 = _errs8 === errors;
@@ -8112,16 +8070,16 @@ const _errs10 = errors;
 if(true){
 if(isString(data4)){
 if(!pattern65.test(data4)){
-return refuse(validate28, instancePath+path169, 90);
+return refuse(validate28, instancePath+path167, 90);
 }
 else {
 if(isLonger(data4, 256)){
-return refuse(validate28, instancePath+path169, 51);
+return refuse(validate28, instancePath+path167, 51);
 }
 }
 }
 else {
-return refuse(validate28, instancePath+path169, 1);
+return refuse(validate28, instancePath+path167, 1);
 }
 }
 var valid0 = _errs10 === errors;
@@ -8139,12 +8097,12 @@ const _errs14 = errors;
 if(true){
 if(isString(data5)){
 if(isLonger(data5, 4096)){
-vErrors = noted(vErrors, instancePath+path170, 34);
+vErrors = noted(vErrors, instancePath+path168, 34);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path170, 1);
+vErrors = noted(vErrors, instancePath+path168, 1);
 errors++;
 }
 }
@@ -8152,20 +8110,20 @@ var _valid0 = _errs14 === errors;
 valid2 = valid2 || _valid0;
 const _errs16 = errors;
 if(!(isNumber(data5))){
-vErrors = noted(vErrors, instancePath+path170, 17);
+vErrors = noted(vErrors, instancePath+path168, 17);
 errors++;
 }
 var _valid0 = _errs16 === errors;
 valid2 = valid2 || _valid0;
 const _errs18 = errors;
 if(typeof data5 !== "boolean"){
-vErrors = noted(vErrors, instancePath+path170, 28);
+vErrors = noted(vErrors, instancePath+path168, 28);
 errors++;
 }
 var _valid0 = _errs18 === errors;
 valid2 = valid2 || _valid0;
 if(!valid2){
-vErrors = noted(vErrors, instancePath+path170, 10);
+vErrors = noted(vErrors, instancePath+path168, 10);
 errors++;
 validate28.errors = vErrors;
 return false;
@@ -8191,7 +8149,7 @@ if(data.atLeast !== undefined){
 let data6 = data.atLeast;
 const _errs20 = errors;
 if(!(isNumber(data6))){
-return refuse(validate28, instancePath+path171, 17);
+return refuse(validate28, instancePath+path169, 17);
 }
 var valid0 = _errs20 === errors;
 }
@@ -8217,16 +8175,16 @@ const _errs24 = errors;
 if(true){
 if(isString(data8)){
 if(isLonger(data8, 4096)){
-return refuse(validate28, instancePath+path172, 34);
+return refuse(validate28, instancePath+path170, 34);
 }
 else {
 if(data8.length < 1){
-return refuse(validate28, instancePath+path172, 21);
+return refuse(validate28, instancePath+path170, 21);
 }
 }
 }
 else {
-return refuse(validate28, instancePath+path172, 1);
+return refuse(validate28, instancePath+path170, 1);
 }
 }
 var valid0 = _errs24 === errors;
@@ -8241,16 +8199,16 @@ const _errs26 = errors;
 if(true){
 if(isString(data9)){
 if(isLonger(data9, 500)){
-return refuse(validate28, instancePath+path173, 33);
+return refuse(validate28, instancePath+path171, 33);
 }
 else {
 if(data9.length < 1){
-return refuse(validate28, instancePath+path173, 21);
+return refuse(validate28, instancePath+path171, 21);
 }
 }
 }
 else {
-return refuse(validate28, instancePath+path173, 1);
+return refuse(validate28, instancePath+path171, 1);
 }
 }
 var valid0 = _errs26 === errors;
@@ -8265,16 +8223,16 @@ const _errs28 = errors;
 if(true){
 if(isString(data10)){
 if(isLonger(data10, 1024)){
-return refuse(validate28, instancePath+path174, 40);
+return refuse(validate28, instancePath+path172, 40);
 }
 else {
 if(data10.length < 1){
-return refuse(validate28, instancePath+path174, 21);
+return refuse(validate28, instancePath+path172, 21);
 }
 }
 }
 else {
-return refuse(validate28, instancePath+path174, 1);
+return refuse(validate28, instancePath+path172, 1);
 }
 }
 var valid0 = _errs28 === errors;
@@ -8330,11 +8288,11 @@ let data0 = data.user;
 if(true){
 if(isString(data0)){
 if(!pattern66.test(data0)){
-return refuse(validate29, instancePath+path175, 91);
+return refuse(validate29, instancePath+path173, 91);
 }
 }
 else {
-return refuse(validate29, instancePath+path175, 1);
+return refuse(validate29, instancePath+path173, 1);
 }
 }
 }
@@ -8346,16 +8304,16 @@ let data1 = data.key;
 if(true){
 if(isString(data1)){
 if(!pattern67.test(data1)){
-return refuse(validate29, instancePath+path115, 92);
+return refuse(validate29, instancePath+path113, 92);
 }
 else {
 if(isLonger(data1, 20000)){
-return refuse(validate29, instancePath+path115, 93);
+return refuse(validate29, instancePath+path113, 93);
 }
 }
 }
 else {
-return refuse(validate29, instancePath+path115, 1);
+return refuse(validate29, instancePath+path113, 1);
 }
 }
 }
@@ -8367,16 +8325,16 @@ let data2 = data.options;
 if(true){
 if(isString(data2)){
 if(!pattern68.test(data2)){
-return refuse(validate29, instancePath+path176, 94);
+return refuse(validate29, instancePath+path174, 94);
 }
 else {
 if(isLonger(data2, 5000)){
-return refuse(validate29, instancePath+path176, 95);
+return refuse(validate29, instancePath+path174, 95);
 }
 }
 }
 else {
-return refuse(validate29, instancePath+path176, 1);
+return refuse(validate29, instancePath+path174, 1);
 }
 }
 }
@@ -8401,7 +8359,7 @@ let data4 = data3.except;
 if(true){
 if(isArray(data4)){
 if(data4.length > 100){
-return refuse(validate29, instancePath+path177, 37);
+return refuse(validate29, instancePath+path175, 37);
 }
 else {
 const len0 = data4.length;
@@ -8410,16 +8368,16 @@ let data5 = data4[i0];
 if(true){
 if(isString(data5)){
 if(!pattern67.test(data5)){
-return refuse(validate29, instancePath+path178 + i0, 92);
+return refuse(validate29, instancePath+path176 + i0, 92);
 }
 else {
 if(isLonger(data5, 20000)){
-return refuse(validate29, instancePath+path178 + i0, 93);
+return refuse(validate29, instancePath+path176 + i0, 93);
 }
 }
 }
 else {
-return refuse(validate29, instancePath+path178 + i0, 1);
+return refuse(validate29, instancePath+path176 + i0, 1);
 }
 }
 if(!true){
@@ -8429,7 +8387,7 @@ break;
 }
 }
 else {
-return refuse(validate29, instancePath+path177, 14);
+return refuse(validate29, instancePath+path175, 14);
 }
 }
 }
@@ -8505,16 +8463,16 @@ let data0 = data.path;
 if(true){
 if(isString(data0)){
 if(!pattern45.test(data0)){
-return refuse(validate30, instancePath+path71, 71);
+return refuse(validate30, instancePath+path69, 71);
 }
 else {
 if(isLonger(data0, 4096)){
-return refuse(validate30, instancePath+path71, 34);
+return refuse(validate30, instancePath+path69, 34);
 }
 }
 }
 else {
-return refuse(validate30, instancePath+path71, 1);
+return refuse(validate30, instancePath+path69, 1);
 }
 }
 }
@@ -8526,16 +8484,16 @@ let data1 = data.keyPath;
 if(true){
 if(isString(data1)){
 if(!pattern45.test(data1)){
-return refuse(validate30, instancePath+path179, 71);
+return refuse(validate30, instancePath+path177, 71);
 }
 else {
 if(isLonger(data1, 4096)){
-return refuse(validate30, instancePath+path179, 34);
+return refuse(validate30, instancePath+path177, 34);
 }
 }
 }
 else {
-return refuse(validate30, instancePath+path179, 1);
+return refuse(validate30, instancePath+path177, 1);
 }
 }
 }
@@ -8548,12 +8506,12 @@ if(true){
 if(isTable(data2)){
 let missing1;
 if(((data2.certificate === undefined) && (missing1 = "certificate")) || ((data2.key === undefined) && (missing1 = "key"))){
-return refuse(validate30, instancePath+path180, lacking(missing1));
+return refuse(validate30, instancePath+path178, lacking(missing1));
 }
 else {
 for(const key1 in data2){
 if(!((key1 === "certificate") || (key1 === "key"))){
-return refuse(validate30, instancePath+path180, 0);
+return refuse(validate30, instancePath+path178, 0);
 break;
 }
 }
@@ -8563,16 +8521,16 @@ let data3 = data2.certificate;
 if(true){
 if(isString(data3)){
 if(isLonger(data3, 100000)){
-return refuse(validate30, instancePath+path181, 96);
+return refuse(validate30, instancePath+path179, 96);
 }
 else {
 if(data3.length < 1){
-return refuse(validate30, instancePath+path181, 21);
+return refuse(validate30, instancePath+path179, 21);
 }
 }
 }
 else {
-return refuse(validate30, instancePath+path181, 1);
+return refuse(validate30, instancePath+path179, 1);
 }
 }
 }
@@ -8584,16 +8542,16 @@ let data4 = data2.key;
 if(true){
 if(isString(data4)){
 if(isLonger(data4, 100000)){
-return refuse(validate30, instancePath+path182, 96);
+return refuse(validate30, instancePath+path180, 96);
 }
 else {
 if(data4.length < 1){
-return refuse(validate30, instancePath+path182, 21);
+return refuse(validate30, instancePath+path180, 21);
 }
 }
 }
 else {
-return refuse(validate30, instancePath+path182, 1);
+return refuse(validate30, instancePath+path180, 1);
 }
 }
 }
@@ -8604,7 +8562,7 @@ else {
 }
 }
 else {
-return refuse(validate30, instancePath+path180, 18);
+return refuse(validate30, instancePath+path178, 18);
 }
 }
 }
@@ -8617,12 +8575,12 @@ if(true){
 if(isTable(data5)){
 let missing2;
 if(((data5.certificate === undefined) && (missing2 = "certificate")) || ((data5.key === undefined) && (missing2 = "key"))){
-return refuse(validate30, instancePath+path183, lacking(missing2));
+return refuse(validate30, instancePath+path181, lacking(missing2));
 }
 else {
 for(const key2 in data5){
 if(!((key2 === "certificate") || (key2 === "key"))){
-return refuse(validate30, instancePath+path183, 0);
+return refuse(validate30, instancePath+path181, 0);
 break;
 }
 }
@@ -8632,16 +8590,16 @@ let data6 = data5.certificate;
 if(true){
 if(isString(data6)){
 if(isLonger(data6, 100000)){
-return refuse(validate30, instancePath+path184, 96);
+return refuse(validate30, instancePath+path182, 96);
 }
 else {
 if(data6.length < 1){
-return refuse(validate30, instancePath+path184, 21);
+return refuse(validate30, instancePath+path182, 21);
 }
 }
 }
 else {
-return refuse(validate30, instancePath+path184, 1);
+return refuse(validate30, instancePath+path182, 1);
 }
 }
 }
@@ -8653,16 +8611,16 @@ let data7 = data5.key;
 if(true){
 if(isString(data7)){
 if(isLonger(data7, 100000)){
-return refuse(validate30, instancePath+path185, 96);
+return refuse(validate30, instancePath+path183, 96);
 }
 else {
 if(data7.length < 1){
-return refuse(validate30, instancePath+path185, 21);
+return refuse(validate30, instancePath+path183, 21);
 }
 }
 }
 else {
-return refuse(validate30, instancePath+path185, 1);
+return refuse(validate30, instancePath+path183, 1);
 }
 }
 }
@@ -8673,7 +8631,7 @@ else {
 }
 }
 else {
-return refuse(validate30, instancePath+path183, 18);
+return refuse(validate30, instancePath+path181, 18);
 }
 }
 }
@@ -8683,10 +8641,10 @@ if(true){
 if(data.from !== undefined){
 let data8 = data.from;
 if(!isString(data8)){
-return refuse(validate30, instancePath+path186, 1);
+return refuse(validate30, instancePath+path184, 1);
 }
 if("controller" !== data8){
-return refuse(validate30, instancePath+path186, 2);
+return refuse(validate30, instancePath+path184, 2);
 }
 }
 else {
@@ -8697,11 +8655,11 @@ let data9 = data.trusted;
 if(true){
 if(isString(data9)){
 if(isLonger(data9, 100000)){
-return refuse(validate30, instancePath+path156, 96);
+return refuse(validate30, instancePath+path154, 96);
 }
 }
 else {
-return refuse(validate30, instancePath+path156, 1);
+return refuse(validate30, instancePath+path154, 1);
 }
 }
 }
@@ -8712,7 +8670,7 @@ let data10 = data.names;
 if(true){
 if(isArray(data10)){
 if(data10.length > 100){
-return refuse(validate30, instancePath+path187, 37);
+return refuse(validate30, instancePath+path185, 37);
 }
 else {
 const len0 = data10.length;
@@ -8721,17 +8679,44 @@ let data11 = data10[i0];
 if(true){
 if(isString(data11)){
 if(!pattern72.test(data11)){
-return refuse(validate30, instancePath+path188 + i0, 97);
+return refuse(validate30, instancePath+path186 + i0, 97);
 }
 else {
 if(isLonger(data11, 253)){
-return refuse(validate30, instancePath+path188 + i0, 54);
+return refuse(validate30, instancePath+path186 + i0, 54);
 }
 }
 }
 else {
-return refuse(validate30, instancePath+path188 + i0, 1);
+return refuse(validate30, instancePath+path186 + i0, 1);
 }
+}
+if(!true){
+break;
+}
+}
+}
+}
+else {
+return refuse(validate30, instancePath+path185, 14);
+}
+}
+if(true){
+let data12 = data.usages;
+if(true){
+if(isArray(data12)){
+if(data12.length < 1){
+return refuse(validate30, instancePath+path187, 42);
+}
+else {
+const len1 = data12.length;
+for(let i1=0; i1<len1; i1++){
+let data13 = data12[i1];
+if(!isString(data13)){
+return refuse(validate30, instancePath+path188 + i1, 1);
+}
+if(!((data13 === "server") || (data13 === "client"))){
+return refuse(validate30, instancePath+path188 + i1, 50);
 }
 if(!true){
 break;
@@ -8744,53 +8729,26 @@ return refuse(validate30, instancePath+path187, 14);
 }
 }
 if(true){
-let data12 = data.usages;
-if(true){
-if(isArray(data12)){
-if(data12.length < 1){
-return refuse(validate30, instancePath+path189, 42);
-}
-else {
-const len1 = data12.length;
-for(let i1=0; i1<len1; i1++){
-let data13 = data12[i1];
-if(!isString(data13)){
-return refuse(validate30, instancePath+path190 + i1, 1);
-}
-if(!((data13 === "server") || (data13 === "client"))){
-return refuse(validate30, instancePath+path190 + i1, 50);
-}
-if(!true){
-break;
-}
-}
-}
-}
-else {
-return refuse(validate30, instancePath+path189, 14);
-}
-}
-if(true){
 let data14 = data.keyType;
 if(!isString(data14)){
-return refuse(validate30, instancePath+path191, 1);
+return refuse(validate30, instancePath+path189, 1);
 }
 if(!(((data14 === "ec") || (data14 === "rsa")) || (data14 === "ed25519"))){
-return refuse(validate30, instancePath+path191, 50);
+return refuse(validate30, instancePath+path189, 50);
 }
 if(true){
 let data15 = data.days;
 if(!(isInteger(data15))){
-return refuse(validate30, instancePath+path192, 3);
+return refuse(validate30, instancePath+path190, 3);
 }
 if(true){
 if(isNumber(data15)){
 if(data15 > 3650 || isNaN(data15)){
-return refuse(validate30, instancePath+path192, 98);
+return refuse(validate30, instancePath+path190, 98);
 }
 else {
 if(data15 < 1 || isNaN(data15)){
-return refuse(validate30, instancePath+path192, 5);
+return refuse(validate30, instancePath+path190, 5);
 }
 }
 }
@@ -8799,16 +8757,16 @@ if(true){
 if(data.renewDays !== undefined){
 let data16 = data.renewDays;
 if(!(isInteger(data16))){
-return refuse(validate30, instancePath+path193, 3);
+return refuse(validate30, instancePath+path191, 3);
 }
 if(true){
 if(isNumber(data16)){
 if(data16 > 3649 || isNaN(data16)){
-return refuse(validate30, instancePath+path193, 99);
+return refuse(validate30, instancePath+path191, 99);
 }
 else {
 if(data16 < 1 || isNaN(data16)){
-return refuse(validate30, instancePath+path193, 5);
+return refuse(validate30, instancePath+path191, 5);
 }
 }
 }
@@ -8822,27 +8780,27 @@ let data17 = data.ports;
 if(true){
 if(isArray(data17)){
 if(data17.length > 16){
-return refuse(validate30, instancePath+path80, 38);
+return refuse(validate30, instancePath+path78, 38);
 }
 else {
 if(data17.length < 1){
-return refuse(validate30, instancePath+path80, 42);
+return refuse(validate30, instancePath+path78, 42);
 }
 else {
 const len2 = data17.length;
 for(let i2=0; i2<len2; i2++){
 let data18 = data17[i2];
 if(!(isInteger(data18))){
-return refuse(validate30, instancePath+path81 + i2, 3);
+return refuse(validate30, instancePath+path79 + i2, 3);
 }
 if(true){
 if(isNumber(data18)){
 if(data18 > 65535 || isNaN(data18)){
-return refuse(validate30, instancePath+path81 + i2, 44);
+return refuse(validate30, instancePath+path79 + i2, 44);
 }
 else {
 if(data18 < 1 || isNaN(data18)){
-return refuse(validate30, instancePath+path81 + i2, 5);
+return refuse(validate30, instancePath+path79 + i2, 5);
 }
 }
 }
@@ -8855,7 +8813,7 @@ break;
 }
 }
 else {
-return refuse(validate30, instancePath+path80, 14);
+return refuse(validate30, instancePath+path78, 14);
 }
 }
 }
@@ -8866,11 +8824,11 @@ let data19 = data.owner;
 if(true){
 if(isString(data19)){
 if(!pattern62.test(data19)){
-return refuse(validate30, instancePath+path165, 87);
+return refuse(validate30, instancePath+path163, 87);
 }
 }
 else {
-return refuse(validate30, instancePath+path165, 1);
+return refuse(validate30, instancePath+path163, 1);
 }
 }
 if(true){
@@ -8878,26 +8836,26 @@ let data20 = data.group;
 if(true){
 if(isString(data20)){
 if(!pattern62.test(data20)){
-return refuse(validate30, instancePath+path78, 87);
+return refuse(validate30, instancePath+path76, 87);
 }
 }
 else {
-return refuse(validate30, instancePath+path78, 1);
+return refuse(validate30, instancePath+path76, 1);
 }
 }
 if(true){
 let data21 = data.mode;
 if(!(isInteger(data21))){
-return refuse(validate30, instancePath+path160, 3);
+return refuse(validate30, instancePath+path158, 3);
 }
 if(true){
 if(isNumber(data21)){
 if(data21 > 4095 || isNaN(data21)){
-return refuse(validate30, instancePath+path160, 84);
+return refuse(validate30, instancePath+path158, 84);
 }
 else {
 if(data21 < 0 || isNaN(data21)){
-return refuse(validate30, instancePath+path160, 7);
+return refuse(validate30, instancePath+path158, 7);
 }
 }
 }
@@ -8905,16 +8863,16 @@ return refuse(validate30, instancePath+path160, 7);
 if(true){
 let data22 = data.keyMode;
 if(!(isInteger(data22))){
-return refuse(validate30, instancePath+path194, 3);
+return refuse(validate30, instancePath+path192, 3);
 }
 if(true){
 if(isNumber(data22)){
 if(data22 > 4095 || isNaN(data22)){
-return refuse(validate30, instancePath+path194, 84);
+return refuse(validate30, instancePath+path192, 84);
 }
 else {
 if(data22 < 0 || isNaN(data22)){
-return refuse(validate30, instancePath+path194, 7);
+return refuse(validate30, instancePath+path192, 7);
 }
 }
 }
@@ -9008,11 +8966,11 @@ const _errs4 = errors;
 if(true){
 if(isArray(data1)){
 if(data1.length > 256){
-return refuse(validate31, instancePath+path76, 52);
+return refuse(validate31, instancePath+path74, 52);
 }
 else {
 if(data1.length < 1){
-return refuse(validate31, instancePath+path76, 42);
+return refuse(validate31, instancePath+path74, 42);
 }
 else {
 var valid1 = true;
@@ -9023,11 +8981,11 @@ const _errs6 = errors;
 if(true){
 if(isString(data2)){
 if(isLonger(data2, 65536)){
-return refuse(validate31, instancePath+path77 + i0, 27);
+return refuse(validate31, instancePath+path75 + i0, 27);
 }
 }
 else {
-return refuse(validate31, instancePath+path77 + i0, 1);
+return refuse(validate31, instancePath+path75 + i0, 1);
 }
 }
 var valid1 = _errs6 === errors;
@@ -9039,7 +8997,7 @@ break;
 }
 }
 else {
-return refuse(validate31, instancePath+path76, 14);
+return refuse(validate31, instancePath+path74, 14);
 }
 }
 var valid0 = _errs4 === errors;
@@ -9054,11 +9012,11 @@ const _errs8 = errors;
 if(true){
 if(isArray(data3)){
 if(data3.length > 256){
-return refuse(validate31, instancePath+path195, 52);
+return refuse(validate31, instancePath+path193, 52);
 }
 else {
 if(data3.length < 1){
-return refuse(validate31, instancePath+path195, 42);
+return refuse(validate31, instancePath+path193, 42);
 }
 else {
 var valid2 = true;
@@ -9069,11 +9027,11 @@ const _errs10 = errors;
 if(true){
 if(isString(data4)){
 if(isLonger(data4, 65536)){
-return refuse(validate31, instancePath+path196 + i1, 27);
+return refuse(validate31, instancePath+path194 + i1, 27);
 }
 }
 else {
-return refuse(validate31, instancePath+path196 + i1, 1);
+return refuse(validate31, instancePath+path194 + i1, 1);
 }
 }
 var valid2 = _errs10 === errors;
@@ -9085,7 +9043,7 @@ break;
 }
 }
 else {
-return refuse(validate31, instancePath+path195, 14);
+return refuse(validate31, instancePath+path193, 14);
 }
 }
 var valid0 = _errs8 === errors;
@@ -9107,16 +9065,16 @@ const _errs14 = errors;
 if(true){
 if(isString(data6)){
 if(!pattern75.test(data6)){
-return refuse(validate31, instancePath+path197 + i2, 100);
+return refuse(validate31, instancePath+path195 + i2, 100);
 }
 else {
 if(isLonger(data6, 4200)){
-return refuse(validate31, instancePath+path197 + i2, 69);
+return refuse(validate31, instancePath+path195 + i2, 69);
 }
 }
 }
 else {
-return refuse(validate31, instancePath+path197 + i2, 1);
+return refuse(validate31, instancePath+path195 + i2, 1);
 }
 }
 var valid3 = _errs14 === errors;
@@ -9141,16 +9099,16 @@ const _errs16 = errors;
 if(true){
 if(isString(data7)){
 if(!pattern45.test(data7)){
-return refuse(validate31, instancePath+path198, 71);
+return refuse(validate31, instancePath+path196, 71);
 }
 else {
 if(isLonger(data7, 4096)){
-return refuse(validate31, instancePath+path198, 34);
+return refuse(validate31, instancePath+path196, 34);
 }
 }
 }
 else {
-return refuse(validate31, instancePath+path198, 1);
+return refuse(validate31, instancePath+path196, 1);
 }
 }
 var valid0 = _errs16 === errors;
@@ -9162,16 +9120,16 @@ if(valid0){
 let data8 = data.timeoutMs;
 const _errs18 = errors;
 if(!(isInteger(data8))){
-return refuse(validate31, instancePath+path67, 3);
+return refuse(validate31, instancePath+path65, 3);
 }
 if(errors === _errs18){
 if(isNumber(data8)){
 if(data8 > 604800000 || isNaN(data8)){
-return refuse(validate31, instancePath+path67, 101);
+return refuse(validate31, instancePath+path65, 101);
 }
 else {
 if(data8 < 1000 || isNaN(data8)){
-return refuse(validate31, instancePath+path67, 16);
+return refuse(validate31, instancePath+path65, 16);
 }
 }
 }
@@ -9184,11 +9142,11 @@ const _errs20 = errors;
 if(true){
 if(isString(data9)){
 if(!pattern62.test(data9)){
-return refuse(validate31, instancePath+path175, 87);
+return refuse(validate31, instancePath+path173, 87);
 }
 }
 else {
-return refuse(validate31, instancePath+path175, 1);
+return refuse(validate31, instancePath+path173, 1);
 }
 }
 var valid0 = _errs20 === errors;
@@ -9203,16 +9161,16 @@ const _errs22 = errors;
 if(true){
 if(isString(data10)){
 if(!pattern45.test(data10)){
-return refuse(validate31, instancePath+path199, 71);
+return refuse(validate31, instancePath+path197, 71);
 }
 else {
 if(isLonger(data10, 4096)){
-return refuse(validate31, instancePath+path199, 34);
+return refuse(validate31, instancePath+path197, 34);
 }
 }
 }
 else {
-return refuse(validate31, instancePath+path199, 1);
+return refuse(validate31, instancePath+path197, 1);
 }
 }
 var valid0 = _errs22 === errors;
@@ -9231,18 +9189,18 @@ const _errs26 = errors;
 if(true){
 if(isString(key1)){
 if(!pattern79.test(key1)){
-vErrors = noted(vErrors, instancePath+path200, 102);
+vErrors = noted(vErrors, instancePath+path198, 102);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path200, 1);
+vErrors = noted(vErrors, instancePath+path198, 1);
 errors++;
 }
 }
 var valid4 = _errs26 === errors;
 if(!valid4){
-vErrors = noted(vErrors, instancePath+path200, 65);
+vErrors = noted(vErrors, instancePath+path198, 65);
 errors++;
 validate31.errors = vErrors;
 return false;
@@ -9256,11 +9214,11 @@ const _errs29 = errors;
 if(true){
 if(isString(data12)){
 if(isLonger(data12, 65536)){
-return refuse(validate31, instancePath+path201 + key2.replace(/[~/]/g, escaped), 27);
+return refuse(validate31, instancePath+path199 + key2.replace(/[~/]/g, escaped), 27);
 }
 }
 else {
-return refuse(validate31, instancePath+path201 + key2.replace(/[~/]/g, escaped), 1);
+return refuse(validate31, instancePath+path199 + key2.replace(/[~/]/g, escaped), 1);
 }
 }
 var valid5 = _errs29 === errors;
@@ -9271,7 +9229,7 @@ break;
 }
 }
 else {
-return refuse(validate31, instancePath+path200, 18);
+return refuse(validate31, instancePath+path198, 18);
 }
 }
 var valid0 = _errs24 === errors;
@@ -9282,7 +9240,7 @@ var valid0 = true;
 if(valid0){
 const _errs31 = errors;
 if(typeof data.tty !== "boolean"){
-return refuse(validate31, instancePath+path90, 28);
+return refuse(validate31, instancePath+path88, 28);
 }
 var valid0 = _errs31 === errors;
 if(valid0){
@@ -9303,7 +9261,7 @@ const _errs35 = errors;
 if(true){
 if(isArray(data15)){
 if(data15.length > 256){
-return refuse(validate31, instancePath+path202, 52);
+return refuse(validate31, instancePath+path200, 52);
 }
 else {
 var valid6 = true;
@@ -9314,16 +9272,16 @@ const _errs37 = errors;
 if(true){
 if(isString(data16)){
 if(!pattern80.test(data16)){
-return refuse(validate31, instancePath+path203 + i3, 103);
+return refuse(validate31, instancePath+path201 + i3, 103);
 }
 else {
 if(isLonger(data16, 300)){
-return refuse(validate31, instancePath+path203 + i3, 13);
+return refuse(validate31, instancePath+path201 + i3, 13);
 }
 }
 }
 else {
-return refuse(validate31, instancePath+path203 + i3, 1);
+return refuse(validate31, instancePath+path201 + i3, 1);
 }
 }
 var valid6 = _errs37 === errors;
@@ -9334,7 +9292,7 @@ break;
 }
 }
 else {
-return refuse(validate31, instancePath+path202, 14);
+return refuse(validate31, instancePath+path200, 14);
 }
 }
 var valid0 = _errs35 === errors;
@@ -9346,10 +9304,10 @@ if(valid0){
 let data17 = data.onInterrupted;
 const _errs39 = errors;
 if(!isString(data17)){
-return refuse(validate31, instancePath+path204, 1);
+return refuse(validate31, instancePath+path202, 1);
 }
 if(!((data17 === "rerun") || (data17 === "fail"))){
-return refuse(validate31, instancePath+path204, 50);
+return refuse(validate31, instancePath+path202, 50);
 }
 var valid0 = _errs39 === errors;
 }
@@ -9452,16 +9410,16 @@ const _errs6 = errors;
 if(true){
 if(isString(data2)){
 if(!pattern45.test(data2)){
-return refuse(validate32, instancePath+path199, 71);
+return refuse(validate32, instancePath+path197, 71);
 }
 else {
 if(isLonger(data2, 4096)){
-return refuse(validate32, instancePath+path199, 34);
+return refuse(validate32, instancePath+path197, 34);
 }
 }
 }
 else {
-return refuse(validate32, instancePath+path199, 1);
+return refuse(validate32, instancePath+path197, 1);
 }
 }
 var valid0 = _errs6 === errors;
@@ -9479,18 +9437,18 @@ const _errs10 = errors;
 if(true){
 if(isString(key1)){
 if(!pattern79.test(key1)){
-vErrors = noted(vErrors, instancePath+path200, 102);
+vErrors = noted(vErrors, instancePath+path198, 102);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path200, 1);
+vErrors = noted(vErrors, instancePath+path198, 1);
 errors++;
 }
 }
 var valid1 = _errs10 === errors;
 if(!valid1){
-vErrors = noted(vErrors, instancePath+path200, 65);
+vErrors = noted(vErrors, instancePath+path198, 65);
 errors++;
 validate32.errors = vErrors;
 return false;
@@ -9504,11 +9462,11 @@ const _errs13 = errors;
 if(true){
 if(isString(data4)){
 if(isLonger(data4, 65536)){
-return refuse(validate32, instancePath+path201 + key2.replace(/[~/]/g, escaped), 27);
+return refuse(validate32, instancePath+path199 + key2.replace(/[~/]/g, escaped), 27);
 }
 }
 else {
-return refuse(validate32, instancePath+path201 + key2.replace(/[~/]/g, escaped), 1);
+return refuse(validate32, instancePath+path199 + key2.replace(/[~/]/g, escaped), 1);
 }
 }
 var valid2 = _errs13 === errors;
@@ -9519,7 +9477,7 @@ break;
 }
 }
 else {
-return refuse(validate32, instancePath+path200, 18);
+return refuse(validate32, instancePath+path198, 18);
 }
 }
 var valid0 = _errs8 === errors;
@@ -9527,16 +9485,16 @@ if(valid0){
 let data5 = data.timeoutMs;
 const _errs15 = errors;
 if(!(isInteger(data5))){
-return refuse(validate32, instancePath+path67, 3);
+return refuse(validate32, instancePath+path65, 3);
 }
 if(errors === _errs15){
 if(isNumber(data5)){
 if(data5 > 86400000 || isNaN(data5)){
-return refuse(validate32, instancePath+path67, 58);
+return refuse(validate32, instancePath+path65, 58);
 }
 else {
 if(data5 < 1000 || isNaN(data5)){
-return refuse(validate32, instancePath+path67, 16);
+return refuse(validate32, instancePath+path65, 16);
 }
 }
 }
@@ -9637,16 +9595,16 @@ const _errs4 = errors;
 if(true){
 if(isString(data1)){
 if(!pattern85.test(data1)){
-return refuse(validate33, instancePath+path205, 105);
+return refuse(validate33, instancePath+path203, 105);
 }
 else {
 if(isLonger(data1, 1024)){
-return refuse(validate33, instancePath+path205, 40);
+return refuse(validate33, instancePath+path203, 40);
 }
 }
 }
 else {
-return refuse(validate33, instancePath+path205, 1);
+return refuse(validate33, instancePath+path203, 1);
 }
 }
 var valid0 = _errs4 === errors;
@@ -9662,13 +9620,13 @@ if(true){
 if(isTable(data2)){
 let missing1;
 if((data2.sha256 === undefined) && (missing1 = "sha256")){
-return refuse(validate33, instancePath+path206, lacking(missing1));
+return refuse(validate33, instancePath+path204, lacking(missing1));
 }
 else {
 const _errs8 = errors;
 for(const key1 in data2){
 if(!((key1 === "sha256") || (key1 === "id"))){
-return refuse(validate33, instancePath+path206, 0);
+return refuse(validate33, instancePath+path204, 0);
 break;
 }
 }
@@ -9679,11 +9637,11 @@ const _errs9 = errors;
 if(true){
 if(isString(data3)){
 if(!pattern5.test(data3)){
-return refuse(validate33, instancePath+path207, 8);
+return refuse(validate33, instancePath+path205, 8);
 }
 }
 else {
-return refuse(validate33, instancePath+path207, 1);
+return refuse(validate33, instancePath+path205, 1);
 }
 }
 var valid1 = _errs9 === errors;
@@ -9698,11 +9656,11 @@ const _errs11 = errors;
 if(true){
 if(isString(data4)){
 if(!pattern5.test(data4)){
-return refuse(validate33, instancePath+path208, 8);
+return refuse(validate33, instancePath+path206, 8);
 }
 }
 else {
-return refuse(validate33, instancePath+path208, 1);
+return refuse(validate33, instancePath+path206, 1);
 }
 }
 var valid1 = _errs11 === errors;
@@ -9715,7 +9673,7 @@ var valid1 = true;
 }
 }
 else {
-return refuse(validate33, instancePath+path206, 18);
+return refuse(validate33, instancePath+path204, 18);
 }
 }
 var valid0 = _errs6 === errors;
@@ -9727,10 +9685,10 @@ if(valid0){
 let data5 = data.engine;
 const _errs13 = errors;
 if(!isString(data5)){
-return refuse(validate33, instancePath+path209, 1);
+return refuse(validate33, instancePath+path207, 1);
 }
 if(!((data5 === "podman") || (data5 === "docker"))){
-return refuse(validate33, instancePath+path209, 50);
+return refuse(validate33, instancePath+path207, 50);
 }
 var valid0 = _errs13 === errors;
 if(valid0){
@@ -9739,7 +9697,7 @@ const _errs15 = errors;
 if(true){
 if(isArray(data6)){
 if(data6.length > 256){
-return refuse(validate33, instancePath+path89, 52);
+return refuse(validate33, instancePath+path87, 52);
 }
 else {
 var valid2 = true;
@@ -9750,16 +9708,16 @@ const _errs17 = errors;
 if(true){
 if(isString(data7)){
 if(!pattern88.test(data7)){
-return refuse(validate33, instancePath+path168 + i0, 106);
+return refuse(validate33, instancePath+path166 + i0, 106);
 }
 else {
 if(isLonger(data7, 4096)){
-return refuse(validate33, instancePath+path168 + i0, 34);
+return refuse(validate33, instancePath+path166 + i0, 34);
 }
 }
 }
 else {
-return refuse(validate33, instancePath+path168 + i0, 1);
+return refuse(validate33, instancePath+path166 + i0, 1);
 }
 }
 var valid2 = _errs17 === errors;
@@ -9770,7 +9728,7 @@ break;
 }
 }
 else {
-return refuse(validate33, instancePath+path89, 14);
+return refuse(validate33, instancePath+path87, 14);
 }
 }
 var valid0 = _errs15 === errors;
@@ -9784,18 +9742,18 @@ const _errs21 = errors;
 if(true){
 if(isString(key2)){
 if(!pattern79.test(key2)){
-vErrors = noted(vErrors, instancePath+path200, 102);
+vErrors = noted(vErrors, instancePath+path198, 102);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path200, 1);
+vErrors = noted(vErrors, instancePath+path198, 1);
 errors++;
 }
 }
 var valid3 = _errs21 === errors;
 if(!valid3){
-vErrors = noted(vErrors, instancePath+path200, 65);
+vErrors = noted(vErrors, instancePath+path198, 65);
 errors++;
 validate33.errors = vErrors;
 return false;
@@ -9809,16 +9767,16 @@ const _errs24 = errors;
 if(true){
 if(isString(data9)){
 if(!pattern88.test(data9)){
-return refuse(validate33, instancePath+path201 + key3.replace(/[~/]/g, escaped), 106);
+return refuse(validate33, instancePath+path199 + key3.replace(/[~/]/g, escaped), 106);
 }
 else {
 if(isLonger(data9, 32768)){
-return refuse(validate33, instancePath+path201 + key3.replace(/[~/]/g, escaped), 19);
+return refuse(validate33, instancePath+path199 + key3.replace(/[~/]/g, escaped), 19);
 }
 }
 }
 else {
-return refuse(validate33, instancePath+path201 + key3.replace(/[~/]/g, escaped), 1);
+return refuse(validate33, instancePath+path199 + key3.replace(/[~/]/g, escaped), 1);
 }
 }
 var valid4 = _errs24 === errors;
@@ -9829,7 +9787,7 @@ break;
 }
 }
 else {
-return refuse(validate33, instancePath+path200, 18);
+return refuse(validate33, instancePath+path198, 18);
 }
 }
 var valid0 = _errs19 === errors;
@@ -9839,7 +9797,7 @@ const _errs26 = errors;
 if(true){
 if(isArray(data10)){
 if(data10.length > 100){
-return refuse(validate33, instancePath+path80, 37);
+return refuse(validate33, instancePath+path78, 37);
 }
 else {
 var valid5 = true;
@@ -9850,7 +9808,7 @@ const _errs28 = errors;
 const _errs30 = errors;
 if(isString(data11)){
 if(!pattern88.test(data11)){
-return refuse(validate33, instancePath+path81 + i1, 106);
+return refuse(validate33, instancePath+path79 + i1, 106);
 }
 }
 var valid6 = _errs30 === errors;
@@ -9858,7 +9816,7 @@ if(valid6){
 const _errs31 = errors;
 if(isString(data11)){
 if(!pattern92.test(data11)){
-return refuse(validate33, instancePath+path81 + i1, 107);
+return refuse(validate33, instancePath+path79 + i1, 107);
 }
 }
 var valid6 = _errs31 === errors;
@@ -9866,11 +9824,11 @@ var valid6 = _errs31 === errors;
 if(errors === _errs28){
 if(isString(data11)){
 if(isLonger(data11, 4096)){
-return refuse(validate33, instancePath+path81 + i1, 34);
+return refuse(validate33, instancePath+path79 + i1, 34);
 }
 }
 else {
-return refuse(validate33, instancePath+path81 + i1, 1);
+return refuse(validate33, instancePath+path79 + i1, 1);
 }
 }
 var valid5 = _errs28 === errors;
@@ -9881,7 +9839,7 @@ break;
 }
 }
 else {
-return refuse(validate33, instancePath+path80, 14);
+return refuse(validate33, instancePath+path78, 14);
 }
 }
 var valid0 = _errs26 === errors;
@@ -9891,7 +9849,7 @@ const _errs32 = errors;
 if(true){
 if(isArray(data12)){
 if(data12.length > 100){
-return refuse(validate33, instancePath+path210, 37);
+return refuse(validate33, instancePath+path208, 37);
 }
 else {
 var valid7 = true;
@@ -9902,7 +9860,7 @@ const _errs34 = errors;
 const _errs36 = errors;
 if(isString(data13)){
 if(!pattern88.test(data13)){
-return refuse(validate33, instancePath+path211 + i2, 106);
+return refuse(validate33, instancePath+path209 + i2, 106);
 }
 }
 var valid8 = _errs36 === errors;
@@ -9910,7 +9868,7 @@ if(valid8){
 const _errs37 = errors;
 if(isString(data13)){
 if(!pattern94.test(data13)){
-return refuse(validate33, instancePath+path211 + i2, 108);
+return refuse(validate33, instancePath+path209 + i2, 108);
 }
 }
 var valid8 = _errs37 === errors;
@@ -9918,11 +9876,11 @@ var valid8 = _errs37 === errors;
 if(errors === _errs34){
 if(isString(data13)){
 if(isLonger(data13, 4096)){
-return refuse(validate33, instancePath+path211 + i2, 34);
+return refuse(validate33, instancePath+path209 + i2, 34);
 }
 }
 else {
-return refuse(validate33, instancePath+path211 + i2, 1);
+return refuse(validate33, instancePath+path209 + i2, 1);
 }
 }
 var valid7 = _errs34 === errors;
@@ -9933,7 +9891,7 @@ break;
 }
 }
 else {
-return refuse(validate33, instancePath+path210, 14);
+return refuse(validate33, instancePath+path208, 14);
 }
 }
 var valid0 = _errs32 === errors;
@@ -9944,7 +9902,7 @@ const _errs38 = errors;
 const _errs40 = errors;
 if(isString(data14)){
 if(!pattern88.test(data14)){
-return refuse(validate33, instancePath+path212, 106);
+return refuse(validate33, instancePath+path210, 106);
 }
 }
 var valid9 = _errs40 === errors;
@@ -9952,7 +9910,7 @@ if(valid9){
 const _errs41 = errors;
 if(isString(data14)){
 if(!pattern96.test(data14)){
-return refuse(validate33, instancePath+path212, 109);
+return refuse(validate33, instancePath+path210, 109);
 }
 }
 var valid9 = _errs41 === errors;
@@ -9960,11 +9918,11 @@ var valid9 = _errs41 === errors;
 if(errors === _errs38){
 if(isString(data14)){
 if(isLonger(data14, 4096)){
-return refuse(validate33, instancePath+path212, 34);
+return refuse(validate33, instancePath+path210, 34);
 }
 }
 else {
-return refuse(validate33, instancePath+path212, 1);
+return refuse(validate33, instancePath+path210, 1);
 }
 }
 var valid0 = _errs38 === errors;
@@ -9979,7 +9937,7 @@ const _errs42 = errors;
 const _errs44 = errors;
 if(isString(data15)){
 if(!pattern88.test(data15)){
-return refuse(validate33, instancePath+path175, 106);
+return refuse(validate33, instancePath+path173, 106);
 }
 }
 var valid10 = _errs44 === errors;
@@ -9987,7 +9945,7 @@ if(valid10){
 const _errs45 = errors;
 if(isString(data15)){
 if(!pattern98.test(data15)){
-return refuse(validate33, instancePath+path175, 110);
+return refuse(validate33, instancePath+path173, 110);
 }
 }
 var valid10 = _errs45 === errors;
@@ -9995,11 +9953,11 @@ var valid10 = _errs45 === errors;
 if(errors === _errs42){
 if(isString(data15)){
 if(isLonger(data15, 4096)){
-return refuse(validate33, instancePath+path175, 34);
+return refuse(validate33, instancePath+path173, 34);
 }
 }
 else {
-return refuse(validate33, instancePath+path175, 1);
+return refuse(validate33, instancePath+path173, 1);
 }
 }
 var valid0 = _errs42 === errors;
@@ -10019,7 +9977,7 @@ const _errs48 = errors;
 if(true){
 if(isArray(data17)){
 if(data17.length > 100){
-return refuse(validate33, instancePath+path176, 37);
+return refuse(validate33, instancePath+path174, 37);
 }
 else {
 var valid11 = true;
@@ -10030,16 +9988,16 @@ const _errs50 = errors;
 if(true){
 if(isString(data18)){
 if(!pattern88.test(data18)){
-return refuse(validate33, instancePath+path213 + i3, 106);
+return refuse(validate33, instancePath+path211 + i3, 106);
 }
 else {
 if(isLonger(data18, 4096)){
-return refuse(validate33, instancePath+path213 + i3, 34);
+return refuse(validate33, instancePath+path211 + i3, 34);
 }
 }
 }
 else {
-return refuse(validate33, instancePath+path213 + i3, 1);
+return refuse(validate33, instancePath+path211 + i3, 1);
 }
 }
 var valid11 = _errs50 === errors;
@@ -10050,7 +10008,7 @@ break;
 }
 }
 else {
-return refuse(validate33, instancePath+path176, 14);
+return refuse(validate33, instancePath+path174, 14);
 }
 }
 var valid0 = _errs48 === errors;
@@ -10060,7 +10018,7 @@ const _errs52 = errors;
 if(true){
 if(isArray(data19)){
 if(data19.length > 50){
-return refuse(validate33, instancePath+path214, 78);
+return refuse(validate33, instancePath+path212, 78);
 }
 else {
 var valid12 = true;
@@ -10071,7 +10029,7 @@ const _errs54 = errors;
 const _errs56 = errors;
 if(isString(data20)){
 if(!pattern88.test(data20)){
-return refuse(validate33, instancePath+path215 + i4, 106);
+return refuse(validate33, instancePath+path213 + i4, 106);
 }
 }
 var valid13 = _errs56 === errors;
@@ -10079,7 +10037,7 @@ if(valid13){
 const _errs57 = errors;
 if(isString(data20)){
 if(!pattern101.test(data20)){
-return refuse(validate33, instancePath+path215 + i4, 111);
+return refuse(validate33, instancePath+path213 + i4, 111);
 }
 }
 var valid13 = _errs57 === errors;
@@ -10087,11 +10045,11 @@ var valid13 = _errs57 === errors;
 if(errors === _errs54){
 if(isString(data20)){
 if(isLonger(data20, 4096)){
-return refuse(validate33, instancePath+path215 + i4, 34);
+return refuse(validate33, instancePath+path213 + i4, 34);
 }
 }
 else {
-return refuse(validate33, instancePath+path215 + i4, 1);
+return refuse(validate33, instancePath+path213 + i4, 1);
 }
 }
 var valid12 = _errs54 === errors;
@@ -10102,7 +10060,7 @@ break;
 }
 }
 else {
-return refuse(validate33, instancePath+path214, 14);
+return refuse(validate33, instancePath+path212, 14);
 }
 }
 var valid0 = _errs52 === errors;
@@ -10110,16 +10068,16 @@ if(valid0){
 let data21 = data.stopSeconds;
 const _errs58 = errors;
 if(!(isInteger(data21))){
-return refuse(validate33, instancePath+path216, 3);
+return refuse(validate33, instancePath+path214, 3);
 }
 if(errors === _errs58){
 if(isNumber(data21)){
 if(data21 > 86400 || isNaN(data21)){
-return refuse(validate33, instancePath+path216, 112);
+return refuse(validate33, instancePath+path214, 112);
 }
 else {
 if(data21 < 1 || isNaN(data21)){
-return refuse(validate33, instancePath+path216, 5);
+return refuse(validate33, instancePath+path214, 5);
 }
 }
 }
@@ -10205,11 +10163,11 @@ const _errs4 = errors;
 if(true){
 if(isString(data1)){
 if(isLonger(data1, 200)){
-return refuse(validate34, instancePath+path217, 25);
+return refuse(validate34, instancePath+path215, 25);
 }
 }
 else {
-return refuse(validate34, instancePath+path217, 1);
+return refuse(validate34, instancePath+path215, 1);
 }
 }
 var valid0 = _errs4 === errors;
@@ -10223,11 +10181,11 @@ const _errs6 = errors;
 if(true){
 if(isString(data2)){
 if(!pattern66.test(data2)){
-return refuse(validate34, instancePath+path175, 91);
+return refuse(validate34, instancePath+path173, 91);
 }
 }
 else {
-return refuse(validate34, instancePath+path175, 1);
+return refuse(validate34, instancePath+path173, 1);
 }
 }
 var valid0 = _errs6 === errors;
@@ -10238,21 +10196,21 @@ const _errs8 = errors;
 if(true){
 if(isString(data3)){
 if(!pattern104.test(data3)){
-return refuse(validate34, instancePath+path89, 114);
+return refuse(validate34, instancePath+path87, 114);
 }
 else {
 if(isLonger(data3, 5000)){
-return refuse(validate34, instancePath+path89, 95);
+return refuse(validate34, instancePath+path87, 95);
 }
 else {
 if(data3.length < 1){
-return refuse(validate34, instancePath+path89, 21);
+return refuse(validate34, instancePath+path87, 21);
 }
 }
 }
 }
 else {
-return refuse(validate34, instancePath+path89, 1);
+return refuse(validate34, instancePath+path87, 1);
 }
 }
 var valid0 = _errs8 === errors;
@@ -10271,18 +10229,18 @@ const _errs12 = errors;
 if(true){
 if(isString(key1)){
 if(!pattern79.test(key1)){
-vErrors = noted(vErrors, instancePath+path200, 102);
+vErrors = noted(vErrors, instancePath+path198, 102);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path200, 1);
+vErrors = noted(vErrors, instancePath+path198, 1);
 errors++;
 }
 }
 var valid1 = _errs12 === errors;
 if(!valid1){
-vErrors = noted(vErrors, instancePath+path200, 65);
+vErrors = noted(vErrors, instancePath+path198, 65);
 errors++;
 validate34.errors = vErrors;
 return false;
@@ -10296,16 +10254,16 @@ const _errs15 = errors;
 if(true){
 if(isString(data5)){
 if(!pattern104.test(data5)){
-return refuse(validate34, instancePath+path201 + key2.replace(/[~/]/g, escaped), 114);
+return refuse(validate34, instancePath+path199 + key2.replace(/[~/]/g, escaped), 114);
 }
 else {
 if(isLonger(data5, 1000)){
-return refuse(validate34, instancePath+path201 + key2.replace(/[~/]/g, escaped), 115);
+return refuse(validate34, instancePath+path199 + key2.replace(/[~/]/g, escaped), 115);
 }
 }
 }
 else {
-return refuse(validate34, instancePath+path201 + key2.replace(/[~/]/g, escaped), 1);
+return refuse(validate34, instancePath+path199 + key2.replace(/[~/]/g, escaped), 1);
 }
 }
 var valid2 = _errs15 === errors;
@@ -10316,7 +10274,7 @@ break;
 }
 }
 else {
-return refuse(validate34, instancePath+path200, 18);
+return refuse(validate34, instancePath+path198, 18);
 }
 }
 var valid0 = _errs10 === errors;
@@ -10364,16 +10322,16 @@ let data0 = data.path;
 if(true){
 if(isString(data0)){
 if(!pattern45.test(data0)){
-return refuse(validate35, instancePath+path71, 71);
+return refuse(validate35, instancePath+path69, 71);
 }
 else {
 if(isLonger(data0, 4096)){
-return refuse(validate35, instancePath+path71, 34);
+return refuse(validate35, instancePath+path69, 34);
 }
 }
 }
 else {
-return refuse(validate35, instancePath+path71, 1);
+return refuse(validate35, instancePath+path69, 1);
 }
 }
 }
@@ -10385,11 +10343,11 @@ let data1 = data.owner;
 if(true){
 if(isString(data1)){
 if(!pattern62.test(data1)){
-return refuse(validate35, instancePath+path165, 87);
+return refuse(validate35, instancePath+path163, 87);
 }
 }
 else {
-return refuse(validate35, instancePath+path165, 1);
+return refuse(validate35, instancePath+path163, 1);
 }
 }
 }
@@ -10401,11 +10359,11 @@ let data2 = data.group;
 if(true){
 if(isString(data2)){
 if(!pattern62.test(data2)){
-return refuse(validate35, instancePath+path78, 87);
+return refuse(validate35, instancePath+path76, 87);
 }
 }
 else {
-return refuse(validate35, instancePath+path78, 1);
+return refuse(validate35, instancePath+path76, 1);
 }
 }
 }
@@ -10415,16 +10373,16 @@ if(true){
 if(data.mode !== undefined){
 let data3 = data.mode;
 if(!(isInteger(data3))){
-return refuse(validate35, instancePath+path160, 3);
+return refuse(validate35, instancePath+path158, 3);
 }
 if(true){
 if(isNumber(data3)){
 if(data3 > 4095 || isNaN(data3)){
-return refuse(validate35, instancePath+path160, 84);
+return refuse(validate35, instancePath+path158, 84);
 }
 else {
 if(data3 < 0 || isNaN(data3)){
-return refuse(validate35, instancePath+path160, 7);
+return refuse(validate35, instancePath+path158, 7);
 }
 }
 }
@@ -10505,12 +10463,12 @@ const _errs6 = errors;
 if(true){
 if(isString(data1)){
 if(!pattern110.test(data1)){
-vErrors = noted(vErrors, instancePath+path95, 116);
+vErrors = noted(vErrors, instancePath+path93, 116);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path95, 1);
+vErrors = noted(vErrors, instancePath+path93, 1);
 errors++;
 }
 }
@@ -10518,17 +10476,17 @@ var _valid0 = _errs6 === errors;
 valid1 = valid1 || _valid0;
 const _errs8 = errors;
 if(typeof data1 !== "boolean"){
-vErrors = noted(vErrors, instancePath+path95, 28);
+vErrors = noted(vErrors, instancePath+path93, 28);
 errors++;
 }
 if(false !== data1){
-vErrors = noted(vErrors, instancePath+path95, 2);
+vErrors = noted(vErrors, instancePath+path93, 2);
 errors++;
 }
 var _valid0 = _errs8 === errors;
 valid1 = valid1 || _valid0;
 if(!valid1){
-vErrors = noted(vErrors, instancePath+path95, 10);
+vErrors = noted(vErrors, instancePath+path93, 10);
 errors++;
 validate36.errors = vErrors;
 return false;
@@ -10613,11 +10571,11 @@ let data1 = data.urls;
 if(true){
 if(isArray(data1)){
 if(data1.length > 20){
-return refuse(validate37, instancePath+path218, 75);
+return refuse(validate37, instancePath+path216, 75);
 }
 else {
 if(data1.length < 1){
-return refuse(validate37, instancePath+path218, 42);
+return refuse(validate37, instancePath+path216, 42);
 }
 else {
 const len0 = data1.length;
@@ -10626,16 +10584,16 @@ let data2 = data1[i0];
 if(true){
 if(isString(data2)){
 if(!pattern113.test(data2)){
-return refuse(validate37, instancePath+path219 + i0, 118);
+return refuse(validate37, instancePath+path217 + i0, 118);
 }
 else {
 if(isLonger(data2, 1024)){
-return refuse(validate37, instancePath+path219 + i0, 40);
+return refuse(validate37, instancePath+path217 + i0, 40);
 }
 }
 }
 else {
-return refuse(validate37, instancePath+path219 + i0, 1);
+return refuse(validate37, instancePath+path217 + i0, 1);
 }
 }
 if(!true){
@@ -10646,7 +10604,7 @@ break;
 }
 }
 else {
-return refuse(validate37, instancePath+path218, 14);
+return refuse(validate37, instancePath+path216, 14);
 }
 }
 }
@@ -10658,16 +10616,16 @@ let data3 = data.metalink;
 if(true){
 if(isString(data3)){
 if(!pattern113.test(data3)){
-return refuse(validate37, instancePath+path220, 118);
+return refuse(validate37, instancePath+path218, 118);
 }
 else {
 if(isLonger(data3, 1024)){
-return refuse(validate37, instancePath+path220, 40);
+return refuse(validate37, instancePath+path218, 40);
 }
 }
 }
 else {
-return refuse(validate37, instancePath+path220, 1);
+return refuse(validate37, instancePath+path218, 1);
 }
 }
 }
@@ -10679,16 +10637,16 @@ let data4 = data.mirrorlist;
 if(true){
 if(isString(data4)){
 if(!pattern113.test(data4)){
-return refuse(validate37, instancePath+path221, 118);
+return refuse(validate37, instancePath+path219, 118);
 }
 else {
 if(isLonger(data4, 1024)){
-return refuse(validate37, instancePath+path221, 40);
+return refuse(validate37, instancePath+path219, 40);
 }
 }
 }
 else {
-return refuse(validate37, instancePath+path221, 1);
+return refuse(validate37, instancePath+path219, 1);
 }
 }
 }
@@ -10700,16 +10658,16 @@ let data5 = data.key;
 if(true){
 if(isString(data5)){
 if(!pattern53.test(data5)){
-return refuse(validate37, instancePath+path115, 79);
+return refuse(validate37, instancePath+path113, 79);
 }
 else {
 if(isLonger(data5, 200000)){
-return refuse(validate37, instancePath+path115, 80);
+return refuse(validate37, instancePath+path113, 80);
 }
 }
 }
 else {
-return refuse(validate37, instancePath+path115, 1);
+return refuse(validate37, instancePath+path113, 1);
 }
 }
 }
@@ -10721,16 +10679,16 @@ let data6 = data.keyFile;
 if(true){
 if(isString(data6)){
 if(!pattern45.test(data6)){
-return refuse(validate37, instancePath+path155, 71);
+return refuse(validate37, instancePath+path153, 71);
 }
 else {
 if(isLonger(data6, 4096)){
-return refuse(validate37, instancePath+path155, 34);
+return refuse(validate37, instancePath+path153, 34);
 }
 }
 }
 else {
-return refuse(validate37, instancePath+path155, 1);
+return refuse(validate37, instancePath+path153, 1);
 }
 }
 }
@@ -10740,10 +10698,10 @@ if(true){
 if(data.trusted !== undefined){
 let data7 = data.trusted;
 if(typeof data7 !== "boolean"){
-return refuse(validate37, instancePath+path156, 28);
+return refuse(validate37, instancePath+path154, 28);
 }
 if(true !== data7){
-return refuse(validate37, instancePath+path156, 2);
+return refuse(validate37, instancePath+path154, 2);
 }
 }
 else {
@@ -10755,16 +10713,16 @@ return refuse(validate37, instancePath+"/signedMetadata", 28);
 if(true){
 let data9 = data.priority;
 if(!(isInteger(data9))){
-return refuse(validate37, instancePath+path222, 3);
+return refuse(validate37, instancePath+path220, 3);
 }
 if(true){
 if(isNumber(data9)){
 if(data9 > 99 || isNaN(data9)){
-return refuse(validate37, instancePath+path222, 119);
+return refuse(validate37, instancePath+path220, 119);
 }
 else {
 if(data9 < 1 || isNaN(data9)){
-return refuse(validate37, instancePath+path222, 5);
+return refuse(validate37, instancePath+path220, 5);
 }
 }
 }
@@ -10859,11 +10817,11 @@ let data2 = data.values;
 if(true){
 if(isArray(data2)){
 if(data2.length > 100){
-return refuse(validate38, instancePath+path223, 37);
+return refuse(validate38, instancePath+path221, 37);
 }
 else {
 if(data2.length < 1){
-return refuse(validate38, instancePath+path223, 42);
+return refuse(validate38, instancePath+path221, 42);
 }
 else {
 const len0 = data2.length;
@@ -10872,21 +10830,21 @@ let data3 = data2[i0];
 if(true){
 if(isString(data3)){
 if(!pattern119.test(data3)){
-return refuse(validate38, instancePath+path224 + i0, 121);
+return refuse(validate38, instancePath+path222 + i0, 121);
 }
 else {
 if(isLonger(data3, 4000)){
-return refuse(validate38, instancePath+path224 + i0, 122);
+return refuse(validate38, instancePath+path222 + i0, 122);
 }
 else {
 if(data3.length < 1){
-return refuse(validate38, instancePath+path224 + i0, 21);
+return refuse(validate38, instancePath+path222 + i0, 21);
 }
 }
 }
 }
 else {
-return refuse(validate38, instancePath+path224 + i0, 1);
+return refuse(validate38, instancePath+path222 + i0, 1);
 }
 }
 if(!true){
@@ -10897,7 +10855,7 @@ break;
 }
 }
 else {
-return refuse(validate38, instancePath+path223, 14);
+return refuse(validate38, instancePath+path221, 14);
 }
 }
 }
@@ -10906,16 +10864,16 @@ else {
 if(true){
 let data4 = data.ttl;
 if(!(isInteger(data4))){
-return refuse(validate38, instancePath+path225, 3);
+return refuse(validate38, instancePath+path223, 3);
 }
 if(true){
 if(isNumber(data4)){
 if(data4 > 2147483647 || isNaN(data4)){
-return refuse(validate38, instancePath+path225, 123);
+return refuse(validate38, instancePath+path223, 123);
 }
 else {
 if(data4 < 0 || isNaN(data4)){
-return refuse(validate38, instancePath+path225, 7);
+return refuse(validate38, instancePath+path223, 7);
 }
 }
 }
@@ -10926,16 +10884,16 @@ let data5 = data.server;
 if(true){
 if(isString(data5)){
 if(!pattern120.test(data5)){
-return refuse(validate38, instancePath+path226, 124);
+return refuse(validate38, instancePath+path224, 124);
 }
 else {
 if(isLonger(data5, 253)){
-return refuse(validate38, instancePath+path226, 54);
+return refuse(validate38, instancePath+path224, 54);
 }
 }
 }
 else {
-return refuse(validate38, instancePath+path226, 1);
+return refuse(validate38, instancePath+path224, 1);
 }
 }
 }
@@ -10944,16 +10902,16 @@ else {
 if(true){
 let data6 = data.port;
 if(!(isInteger(data6))){
-return refuse(validate38, instancePath+path66, 3);
+return refuse(validate38, instancePath+path64, 3);
 }
 if(true){
 if(isNumber(data6)){
 if(data6 > 65535 || isNaN(data6)){
-return refuse(validate38, instancePath+path66, 44);
+return refuse(validate38, instancePath+path64, 44);
 }
 else {
 if(data6 < 1 || isNaN(data6)){
-return refuse(validate38, instancePath+path66, 5);
+return refuse(validate38, instancePath+path64, 5);
 }
 }
 }
@@ -10964,16 +10922,16 @@ let data7 = data.keyFile;
 if(true){
 if(isString(data7)){
 if(!pattern45.test(data7)){
-return refuse(validate38, instancePath+path155, 71);
+return refuse(validate38, instancePath+path153, 71);
 }
 else {
 if(isLonger(data7, 4096)){
-return refuse(validate38, instancePath+path155, 34);
+return refuse(validate38, instancePath+path153, 34);
 }
 }
 }
 else {
-return refuse(validate38, instancePath+path155, 1);
+return refuse(validate38, instancePath+path153, 1);
 }
 }
 }
@@ -11025,16 +10983,16 @@ let data0 = data.path;
 if(true){
 if(isString(data0)){
 if(!pattern45.test(data0)){
-return refuse(validate39, instancePath+path71, 71);
+return refuse(validate39, instancePath+path69, 71);
 }
 else {
 if(isLonger(data0, 4096)){
-return refuse(validate39, instancePath+path71, 34);
+return refuse(validate39, instancePath+path69, 34);
 }
 }
 }
 else {
-return refuse(validate39, instancePath+path71, 1);
+return refuse(validate39, instancePath+path69, 1);
 }
 }
 }
@@ -11045,7 +11003,7 @@ let data1 = data.except;
 if(true){
 if(isArray(data1)){
 if(data1.length > 1000){
-return refuse(validate39, instancePath+path227, 30);
+return refuse(validate39, instancePath+path225, 30);
 }
 else {
 const len0 = data1.length;
@@ -11054,21 +11012,21 @@ let data2 = data1[i0];
 if(true){
 if(isString(data2)){
 if(!pattern123.test(data2)){
-return refuse(validate39, instancePath+path228 + i0, 125);
+return refuse(validate39, instancePath+path226 + i0, 125);
 }
 else {
 if(isLonger(data2, 4096)){
-return refuse(validate39, instancePath+path228 + i0, 34);
+return refuse(validate39, instancePath+path226 + i0, 34);
 }
 else {
 if(data2.length < 1){
-return refuse(validate39, instancePath+path228 + i0, 21);
+return refuse(validate39, instancePath+path226 + i0, 21);
 }
 }
 }
 }
 else {
-return refuse(validate39, instancePath+path228 + i0, 1);
+return refuse(validate39, instancePath+path226 + i0, 1);
 }
 }
 if(!true){
@@ -11078,7 +11036,7 @@ break;
 }
 }
 else {
-return refuse(validate39, instancePath+path227, 14);
+return refuse(validate39, instancePath+path225, 14);
 }
 }
 }
@@ -11126,16 +11084,16 @@ const _errs2 = errors;
 if(true){
 if(isString(data0)){
 if(!pattern45.test(data0)){
-return refuse(validate40, instancePath+path71, 71);
+return refuse(validate40, instancePath+path69, 71);
 }
 else {
 if(isLonger(data0, 4096)){
-return refuse(validate40, instancePath+path71, 34);
+return refuse(validate40, instancePath+path69, 34);
 }
 }
 }
 else {
-return refuse(validate40, instancePath+path71, 1);
+return refuse(validate40, instancePath+path69, 1);
 }
 }
 var valid0 = _errs2 === errors;
@@ -11166,10 +11124,10 @@ if(valid0){
 let data2 = data.encoding;
 const _errs6 = errors;
 if(!isString(data2)){
-return refuse(validate40, instancePath+path229, 1);
+return refuse(validate40, instancePath+path227, 1);
 }
 if(!((data2 === "utf8") || (data2 === "base64"))){
-return refuse(validate40, instancePath+path229, 50);
+return refuse(validate40, instancePath+path227, 50);
 }
 var valid0 = _errs6 === errors;
 if(valid0){
@@ -11179,11 +11137,11 @@ const _errs8 = errors;
 if(true){
 if(isString(data3)){
 if(isLonger(data3, 8000000)){
-return refuse(validate40, instancePath+path230, 126);
+return refuse(validate40, instancePath+path228, 126);
 }
 }
 else {
-return refuse(validate40, instancePath+path230, 1);
+return refuse(validate40, instancePath+path228, 1);
 }
 }
 var valid0 = _errs8 === errors;
@@ -11202,30 +11160,30 @@ const _errs12 = errors;
 if(true){
 if(isString(key1)){
 if(!pattern125.test(key1)){
-vErrors = noted(vErrors, instancePath+path231, 127);
+vErrors = noted(vErrors, instancePath+path229, 127);
 errors++;
 }
 else {
 if(isLonger(key1, 256)){
-vErrors = noted(vErrors, instancePath+path231, 51);
+vErrors = noted(vErrors, instancePath+path229, 51);
 errors++;
 }
 else {
 if(key1.length < 1){
-vErrors = noted(vErrors, instancePath+path231, 21);
+vErrors = noted(vErrors, instancePath+path229, 21);
 errors++;
 }
 }
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path231, 1);
+vErrors = noted(vErrors, instancePath+path229, 1);
 errors++;
 }
 }
 var valid1 = _errs12 === errors;
 if(!valid1){
-vErrors = noted(vErrors, instancePath+path231, 65);
+vErrors = noted(vErrors, instancePath+path229, 65);
 errors++;
 validate40.errors = vErrors;
 return false;
@@ -11240,28 +11198,28 @@ const _errs16 = errors;
 let valid3 = false;
 const _errs17 = errors;
 if(!isString(data5)){
-vErrors = noted(vErrors, instancePath+path232 + key2.replace(/[~/]/g, escaped), 1);
+vErrors = noted(vErrors, instancePath+path230 + key2.replace(/[~/]/g, escaped), 1);
 errors++;
 }
 var _valid0 = _errs17 === errors;
 valid3 = valid3 || _valid0;
 const _errs19 = errors;
 if(!(isNumber(data5))){
-vErrors = noted(vErrors, instancePath+path232 + key2.replace(/[~/]/g, escaped), 17);
+vErrors = noted(vErrors, instancePath+path230 + key2.replace(/[~/]/g, escaped), 17);
 errors++;
 }
 var _valid0 = _errs19 === errors;
 valid3 = valid3 || _valid0;
 const _errs21 = errors;
 if(typeof data5 !== "boolean"){
-vErrors = noted(vErrors, instancePath+path232 + key2.replace(/[~/]/g, escaped), 28);
+vErrors = noted(vErrors, instancePath+path230 + key2.replace(/[~/]/g, escaped), 28);
 errors++;
 }
 var _valid0 = _errs21 === errors;
 valid3 = valid3 || _valid0;
 const _errs23 = errors;
 if(data5 !== null){
-vErrors = noted(vErrors, instancePath+path232 + key2.replace(/[~/]/g, escaped), 9);
+vErrors = noted(vErrors, instancePath+path230 + key2.replace(/[~/]/g, escaped), 9);
 errors++;
 }
 var _valid0 = _errs23 === errors;
@@ -11269,7 +11227,7 @@ valid3 = valid3 || _valid0;
 const _errs25 = errors;
 if(true){
 if(!(isArray(data5))){
-vErrors = noted(vErrors, instancePath+path232 + key2.replace(/[~/]/g, escaped), 14);
+vErrors = noted(vErrors, instancePath+path230 + key2.replace(/[~/]/g, escaped), 14);
 errors++;
 }
 }
@@ -11281,26 +11239,26 @@ if(isTable(data5)){
 for(const key3 in data5){
 const _errs29 = errors;
 if(!isString(key3)){
-vErrors = noted(vErrors, instancePath+path232 + key2.replace(/[~/]/g, escaped), 1);
+vErrors = noted(vErrors, instancePath+path230 + key2.replace(/[~/]/g, escaped), 1);
 errors++;
 }
 var valid4 = _errs29 === errors;
 if(!valid4){
-vErrors = noted(vErrors, instancePath+path232 + key2.replace(/[~/]/g, escaped), 65);
+vErrors = noted(vErrors, instancePath+path230 + key2.replace(/[~/]/g, escaped), 65);
 errors++;
 break;
 }
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path232 + key2.replace(/[~/]/g, escaped), 18);
+vErrors = noted(vErrors, instancePath+path230 + key2.replace(/[~/]/g, escaped), 18);
 errors++;
 }
 }
 var _valid0 = _errs27 === errors;
 valid3 = valid3 || _valid0;
 if(!valid3){
-vErrors = noted(vErrors, instancePath+path232 + key2.replace(/[~/]/g, escaped), 10);
+vErrors = noted(vErrors, instancePath+path230 + key2.replace(/[~/]/g, escaped), 10);
 errors++;
 validate40.errors = vErrors;
 return false;
@@ -11324,7 +11282,7 @@ break;
 }
 }
 else {
-return refuse(validate40, instancePath+path231, 18);
+return refuse(validate40, instancePath+path229, 18);
 }
 }
 var valid0 = _errs10 === errors;
@@ -11339,7 +11297,7 @@ const _errs32 = errors;
 if(true){
 if(isArray(data6)){
 if(data6.length > 1000){
-return refuse(validate40, instancePath+path233, 30);
+return refuse(validate40, instancePath+path231, 30);
 }
 else {
 var valid5 = true;
@@ -11350,21 +11308,21 @@ const _errs34 = errors;
 if(true){
 if(isString(data7)){
 if(!pattern125.test(data7)){
-return refuse(validate40, instancePath+path234 + i0, 127);
+return refuse(validate40, instancePath+path232 + i0, 127);
 }
 else {
 if(isLonger(data7, 256)){
-return refuse(validate40, instancePath+path234 + i0, 51);
+return refuse(validate40, instancePath+path232 + i0, 51);
 }
 else {
 if(data7.length < 1){
-return refuse(validate40, instancePath+path234 + i0, 21);
+return refuse(validate40, instancePath+path232 + i0, 21);
 }
 }
 }
 }
 else {
-return refuse(validate40, instancePath+path234 + i0, 1);
+return refuse(validate40, instancePath+path232 + i0, 1);
 }
 }
 var valid5 = _errs34 === errors;
@@ -11375,7 +11333,7 @@ break;
 }
 }
 else {
-return refuse(validate40, instancePath+path233, 14);
+return refuse(validate40, instancePath+path231, 14);
 }
 }
 var valid0 = _errs32 === errors;
@@ -11388,10 +11346,10 @@ if(data.format !== undefined){
 let data8 = data.format;
 const _errs36 = errors;
 if(!isString(data8)){
-return refuse(validate40, instancePath+path159, 1);
+return refuse(validate40, instancePath+path157, 1);
 }
 if(!((((((data8 === "redis") || (data8 === "equals")) || (data8 === "space")) || (data8 === "ini")) || (data8 === "yaml")) || (data8 === "json"))){
-return refuse(validate40, instancePath+path159, 50);
+return refuse(validate40, instancePath+path157, 50);
 }
 var valid0 = _errs36 === errors;
 }
@@ -11405,7 +11363,7 @@ const _errs38 = errors;
 if(true){
 if(isArray(data9)){
 if(data9.length > 1000){
-return refuse(validate40, instancePath+path85, 30);
+return refuse(validate40, instancePath+path83, 30);
 }
 else {
 var valid6 = true;
@@ -11418,7 +11376,7 @@ if(isTable(data10)){
 const _errs42 = errors;
 for(const key4 in data10){
 if(!((((((key4 === "line") || (key4 === "match")) || (key4 === "absent")) || (key4 === "after")) || (key4 === "before")) || (key4 === "last"))){
-return refuse(validate40, instancePath+path235 + i1, 0);
+return refuse(validate40, instancePath+path233 + i1, 0);
 break;
 }
 }
@@ -11429,16 +11387,16 @@ const _errs43 = errors;
 if(true){
 if(isString(data11)){
 if(!pattern104.test(data11)){
-return refuse(validate40, instancePath+path235 + i1+path236, 114);
+return refuse(validate40, instancePath+path233 + i1+path234, 114);
 }
 else {
 if(isLonger(data11, 10000)){
-return refuse(validate40, instancePath+path235 + i1+path236, 128);
+return refuse(validate40, instancePath+path233 + i1+path234, 128);
 }
 }
 }
 else {
-return refuse(validate40, instancePath+path235 + i1+path236, 1);
+return refuse(validate40, instancePath+path233 + i1+path234, 1);
 }
 }
 var valid7 = _errs43 === errors;
@@ -11453,16 +11411,16 @@ const _errs45 = errors;
 if(true){
 if(isString(data12)){
 if(isLonger(data12, 1000)){
-return refuse(validate40, instancePath+path235 + i1+path237, 115);
+return refuse(validate40, instancePath+path233 + i1+path235, 115);
 }
 else {
 if(data12.length < 1){
-return refuse(validate40, instancePath+path235 + i1+path237, 21);
+return refuse(validate40, instancePath+path233 + i1+path235, 21);
 }
 }
 }
 else {
-return refuse(validate40, instancePath+path235 + i1+path237, 1);
+return refuse(validate40, instancePath+path233 + i1+path235, 1);
 }
 }
 var valid7 = _errs45 === errors;
@@ -11474,7 +11432,7 @@ if(valid7){
 if(data10.absent !== undefined){
 const _errs47 = errors;
 if(typeof data10.absent !== "boolean"){
-return refuse(validate40, instancePath+path235 + i1+path32, 28);
+return refuse(validate40, instancePath+path233 + i1+path32, 28);
 }
 var valid7 = _errs47 === errors;
 }
@@ -11488,16 +11446,16 @@ const _errs49 = errors;
 if(true){
 if(isString(data14)){
 if(isLonger(data14, 1000)){
-return refuse(validate40, instancePath+path235 + i1+path214, 115);
+return refuse(validate40, instancePath+path233 + i1+path212, 115);
 }
 else {
 if(data14.length < 1){
-return refuse(validate40, instancePath+path235 + i1+path214, 21);
+return refuse(validate40, instancePath+path233 + i1+path212, 21);
 }
 }
 }
 else {
-return refuse(validate40, instancePath+path235 + i1+path214, 1);
+return refuse(validate40, instancePath+path233 + i1+path212, 1);
 }
 }
 var valid7 = _errs49 === errors;
@@ -11512,16 +11470,16 @@ const _errs51 = errors;
 if(true){
 if(isString(data15)){
 if(isLonger(data15, 1000)){
-return refuse(validate40, instancePath+path235 + i1+path238, 115);
+return refuse(validate40, instancePath+path233 + i1+path236, 115);
 }
 else {
 if(data15.length < 1){
-return refuse(validate40, instancePath+path235 + i1+path238, 21);
+return refuse(validate40, instancePath+path233 + i1+path236, 21);
 }
 }
 }
 else {
-return refuse(validate40, instancePath+path235 + i1+path238, 1);
+return refuse(validate40, instancePath+path233 + i1+path236, 1);
 }
 }
 var valid7 = _errs51 === errors;
@@ -11533,7 +11491,7 @@ if(valid7){
 if(data10.last !== undefined){
 const _errs53 = errors;
 if(typeof data10.last !== "boolean"){
-return refuse(validate40, instancePath+path235 + i1+path98, 28);
+return refuse(validate40, instancePath+path233 + i1+path96, 28);
 }
 var valid7 = _errs53 === errors;
 }
@@ -11548,7 +11506,7 @@ var valid7 = true;
 }
 }
 else {
-return refuse(validate40, instancePath+path235 + i1, 18);
+return refuse(validate40, instancePath+path233 + i1, 18);
 }
 }
 var valid6 = _errs40 === errors;
@@ -11559,7 +11517,7 @@ break;
 }
 }
 else {
-return refuse(validate40, instancePath+path85, 14);
+return refuse(validate40, instancePath+path83, 14);
 }
 }
 var valid0 = _errs38 === errors;
@@ -11578,24 +11536,24 @@ const _errs57 = errors;
 if(true){
 if(isString(key5)){
 if(!pattern128.test(key5)){
-vErrors = noted(vErrors, instancePath+path239, 129);
+vErrors = noted(vErrors, instancePath+path237, 129);
 errors++;
 }
 else {
 if(isLonger(key5, 100)){
-vErrors = noted(vErrors, instancePath+path239, 73);
+vErrors = noted(vErrors, instancePath+path237, 73);
 errors++;
 }
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path239, 1);
+vErrors = noted(vErrors, instancePath+path237, 1);
 errors++;
 }
 }
 var valid8 = _errs57 === errors;
 if(!valid8){
-vErrors = noted(vErrors, instancePath+path239, 65);
+vErrors = noted(vErrors, instancePath+path237, 65);
 errors++;
 validate40.errors = vErrors;
 return false;
@@ -11609,11 +11567,11 @@ const _errs60 = errors;
 if(true){
 if(isString(data18)){
 if(isLonger(data18, 1000000)){
-return refuse(validate40, instancePath+path240 + key6.replace(/[~/]/g, escaped), 130);
+return refuse(validate40, instancePath+path238 + key6.replace(/[~/]/g, escaped), 130);
 }
 }
 else {
-return refuse(validate40, instancePath+path240 + key6.replace(/[~/]/g, escaped), 1);
+return refuse(validate40, instancePath+path238 + key6.replace(/[~/]/g, escaped), 1);
 }
 }
 var valid9 = _errs60 === errors;
@@ -11624,7 +11582,7 @@ break;
 }
 }
 else {
-return refuse(validate40, instancePath+path239, 18);
+return refuse(validate40, instancePath+path237, 18);
 }
 }
 var valid0 = _errs55 === errors;
@@ -11637,10 +11595,10 @@ if(data.marks !== undefined){
 let data19 = data.marks;
 const _errs62 = errors;
 if(!isString(data19)){
-return refuse(validate40, instancePath+path241, 1);
+return refuse(validate40, instancePath+path239, 1);
 }
 if(!((data19 === "rolecall") || (data19 === "plain"))){
-return refuse(validate40, instancePath+path241, 50);
+return refuse(validate40, instancePath+path239, 50);
 }
 var valid0 = _errs62 === errors;
 }
@@ -11654,16 +11612,16 @@ const _errs64 = errors;
 if(true){
 if(isString(data20)){
 if(!pattern129.test(data20)){
-return refuse(validate40, instancePath+path242, 131);
+return refuse(validate40, instancePath+path240, 131);
 }
 else {
 if(isLonger(data20, 10)){
-return refuse(validate40, instancePath+path242, 132);
+return refuse(validate40, instancePath+path240, 132);
 }
 }
 }
 else {
-return refuse(validate40, instancePath+path242, 1);
+return refuse(validate40, instancePath+path240, 1);
 }
 }
 var valid0 = _errs64 === errors;
@@ -11678,11 +11636,11 @@ const _errs66 = errors;
 if(true){
 if(isString(data21)){
 if(!pattern62.test(data21)){
-return refuse(validate40, instancePath+path165, 87);
+return refuse(validate40, instancePath+path163, 87);
 }
 }
 else {
-return refuse(validate40, instancePath+path165, 1);
+return refuse(validate40, instancePath+path163, 1);
 }
 }
 var valid0 = _errs66 === errors;
@@ -11697,11 +11655,11 @@ const _errs68 = errors;
 if(true){
 if(isString(data22)){
 if(!pattern62.test(data22)){
-return refuse(validate40, instancePath+path78, 87);
+return refuse(validate40, instancePath+path76, 87);
 }
 }
 else {
-return refuse(validate40, instancePath+path78, 1);
+return refuse(validate40, instancePath+path76, 1);
 }
 }
 var valid0 = _errs68 === errors;
@@ -11714,16 +11672,16 @@ if(data.mode !== undefined){
 let data23 = data.mode;
 const _errs70 = errors;
 if(!(isInteger(data23))){
-return refuse(validate40, instancePath+path160, 3);
+return refuse(validate40, instancePath+path158, 3);
 }
 if(errors === _errs70){
 if(isNumber(data23)){
 if(data23 > 4095 || isNaN(data23)){
-return refuse(validate40, instancePath+path160, 84);
+return refuse(validate40, instancePath+path158, 84);
 }
 else {
 if(data23 < 0 || isNaN(data23)){
-return refuse(validate40, instancePath+path160, 7);
+return refuse(validate40, instancePath+path158, 7);
 }
 }
 }
@@ -11762,11 +11720,11 @@ const _errs76 = errors;
 if(true){
 if(isArray(data26)){
 if(data26.length > 256){
-return refuse(validate40, instancePath+path243, 52);
+return refuse(validate40, instancePath+path241, 52);
 }
 else {
 if(data26.length < 1){
-return refuse(validate40, instancePath+path243, 42);
+return refuse(validate40, instancePath+path241, 42);
 }
 else {
 var valid10 = true;
@@ -11777,11 +11735,11 @@ const _errs78 = errors;
 if(true){
 if(isString(data27)){
 if(isLonger(data27, 65536)){
-return refuse(validate40, instancePath+path244 + i2, 27);
+return refuse(validate40, instancePath+path242 + i2, 27);
 }
 }
 else {
-return refuse(validate40, instancePath+path244 + i2, 1);
+return refuse(validate40, instancePath+path242 + i2, 1);
 }
 }
 var valid10 = _errs78 === errors;
@@ -11793,7 +11751,7 @@ break;
 }
 }
 else {
-return refuse(validate40, instancePath+path243, 14);
+return refuse(validate40, instancePath+path241, 14);
 }
 }
 var valid0 = _errs76 === errors;
@@ -11854,16 +11812,16 @@ let data0 = data.device;
 if(true){
 if(isString(data0)){
 if(!pattern45.test(data0)){
-return refuse(validate41, instancePath+path245, 71);
+return refuse(validate41, instancePath+path243, 71);
 }
 else {
 if(isLonger(data0, 4096)){
-return refuse(validate41, instancePath+path245, 34);
+return refuse(validate41, instancePath+path243, 34);
 }
 }
 }
 else {
-return refuse(validate41, instancePath+path245, 1);
+return refuse(validate41, instancePath+path243, 1);
 }
 }
 }
@@ -11887,11 +11845,11 @@ let data2 = data.label;
 if(true){
 if(isString(data2)){
 if(!pattern133.test(data2)){
-return refuse(validate41, instancePath+path246, 133);
+return refuse(validate41, instancePath+path244, 133);
 }
 }
 else {
-return refuse(validate41, instancePath+path246, 1);
+return refuse(validate41, instancePath+path244, 1);
 }
 }
 }
@@ -11903,11 +11861,11 @@ let data3 = data.options;
 if(true){
 if(isArray(data3)){
 if(data3.length > 256){
-return refuse(validate41, instancePath+path176, 52);
+return refuse(validate41, instancePath+path174, 52);
 }
 else {
 if(data3.length < 1){
-return refuse(validate41, instancePath+path176, 42);
+return refuse(validate41, instancePath+path174, 42);
 }
 else {
 const len0 = data3.length;
@@ -11916,11 +11874,11 @@ let data4 = data3[i0];
 if(true){
 if(isString(data4)){
 if(isLonger(data4, 65536)){
-return refuse(validate41, instancePath+path213 + i0, 27);
+return refuse(validate41, instancePath+path211 + i0, 27);
 }
 }
 else {
-return refuse(validate41, instancePath+path213 + i0, 1);
+return refuse(validate41, instancePath+path211 + i0, 1);
 }
 }
 if(!true){
@@ -11931,7 +11889,7 @@ break;
 }
 }
 else {
-return refuse(validate41, instancePath+path176, 14);
+return refuse(validate41, instancePath+path174, 14);
 }
 }
 }
@@ -12027,7 +11985,7 @@ const _errs4 = errors;
 if(true){
 if(isArray(data1)){
 if(data1.length > 1000){
-return refuse(validate42, instancePath+path247, 30);
+return refuse(validate42, instancePath+path245, 30);
 }
 else {
 var valid1 = true;
@@ -12046,7 +12004,7 @@ data2.action = "accept";
 const _errs8 = errors;
 for(const key1 in data2){
 if(!(((((key1 === "protocol") || (key1 === "ports")) || (key1 === "peers")) || (key1 === "action")) || (key1 === "comment"))){
-return refuse(validate42, instancePath+path248 + i0, 0);
+return refuse(validate42, instancePath+path246 + i0, 0);
 break;
 }
 }
@@ -12054,10 +12012,10 @@ if(_errs8 === errors){
 let data3 = data2.protocol;
 const _errs9 = errors;
 if(!isString(data3)){
-return refuse(validate42, instancePath+path248 + i0+path249, 1);
+return refuse(validate42, instancePath+path246 + i0+path247, 1);
 }
 if(!(((data3 === "tcp") || (data3 === "udp")) || (data3 === "any"))){
-return refuse(validate42, instancePath+path248 + i0+path249, 50);
+return refuse(validate42, instancePath+path246 + i0+path247, 50);
 }
 var valid2 = _errs9 === errors;
 if(valid2){
@@ -12067,11 +12025,11 @@ const _errs11 = errors;
 if(true){
 if(isArray(data4)){
 if(data4.length > 100){
-return refuse(validate42, instancePath+path248 + i0+path80, 37);
+return refuse(validate42, instancePath+path246 + i0+path78, 37);
 }
 else {
 if(data4.length < 1){
-return refuse(validate42, instancePath+path248 + i0+path80, 42);
+return refuse(validate42, instancePath+path246 + i0+path78, 42);
 }
 else {
 var valid3 = true;
@@ -12083,18 +12041,18 @@ const _errs14 = errors;
 let valid4 = false;
 const _errs15 = errors;
 if(!(isInteger(data5))){
-vErrors = noted(vErrors, instancePath+path248 + i0+path81 + i1, 3);
+vErrors = noted(vErrors, instancePath+path246 + i0+path79 + i1, 3);
 errors++;
 }
 if(errors === _errs15){
 if(isNumber(data5)){
 if(data5 > 65535 || isNaN(data5)){
-vErrors = noted(vErrors, instancePath+path248 + i0+path81 + i1, 44);
+vErrors = noted(vErrors, instancePath+path246 + i0+path79 + i1, 44);
 errors++;
 }
 else {
 if(data5 < 1 || isNaN(data5)){
-vErrors = noted(vErrors, instancePath+path248 + i0+path81 + i1, 5);
+vErrors = noted(vErrors, instancePath+path246 + i0+path79 + i1, 5);
 errors++;
 }
 }
@@ -12106,19 +12064,19 @@ const _errs17 = errors;
 if(true){
 if(isString(data5)){
 if(!pattern135.test(data5)){
-vErrors = noted(vErrors, instancePath+path248 + i0+path81 + i1, 135);
+vErrors = noted(vErrors, instancePath+path246 + i0+path79 + i1, 135);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path248 + i0+path81 + i1, 1);
+vErrors = noted(vErrors, instancePath+path246 + i0+path79 + i1, 1);
 errors++;
 }
 }
 var _valid0 = _errs17 === errors;
 valid4 = valid4 || _valid0;
 if(!valid4){
-vErrors = noted(vErrors, instancePath+path248 + i0+path81 + i1, 10);
+vErrors = noted(vErrors, instancePath+path246 + i0+path79 + i1, 10);
 errors++;
 validate42.errors = vErrors;
 return false;
@@ -12143,7 +12101,7 @@ break;
 }
 }
 else {
-return refuse(validate42, instancePath+path248 + i0+path80, 14);
+return refuse(validate42, instancePath+path246 + i0+path78, 14);
 }
 }
 var valid2 = _errs11 === errors;
@@ -12158,11 +12116,11 @@ const _errs19 = errors;
 if(true){
 if(isArray(data6)){
 if(data6.length > 1000){
-return refuse(validate42, instancePath+path248 + i0+path250, 30);
+return refuse(validate42, instancePath+path246 + i0+path248, 30);
 }
 else {
 if(data6.length < 1){
-return refuse(validate42, instancePath+path248 + i0+path250, 42);
+return refuse(validate42, instancePath+path246 + i0+path248, 42);
 }
 else {
 var valid5 = true;
@@ -12173,11 +12131,11 @@ const _errs21 = errors;
 if(true){
 if(isString(data7)){
 if(!pattern136.test(data7)){
-return refuse(validate42, instancePath+path248 + i0+path251 + i2, 136);
+return refuse(validate42, instancePath+path246 + i0+path249 + i2, 136);
 }
 }
 else {
-return refuse(validate42, instancePath+path248 + i0+path251 + i2, 1);
+return refuse(validate42, instancePath+path246 + i0+path249 + i2, 1);
 }
 }
 var valid5 = _errs21 === errors;
@@ -12189,7 +12147,7 @@ break;
 }
 }
 else {
-return refuse(validate42, instancePath+path248 + i0+path250, 14);
+return refuse(validate42, instancePath+path246 + i0+path248, 14);
 }
 }
 var valid2 = _errs19 === errors;
@@ -12201,10 +12159,10 @@ if(valid2){
 let data8 = data2.action;
 const _errs23 = errors;
 if(!isString(data8)){
-return refuse(validate42, instancePath+path248 + i0+path252, 1);
+return refuse(validate42, instancePath+path246 + i0+path250, 1);
 }
 if(!(((data8 === "accept") || (data8 === "drop")) || (data8 === "reject"))){
-return refuse(validate42, instancePath+path248 + i0+path252, 50);
+return refuse(validate42, instancePath+path246 + i0+path250, 50);
 }
 var valid2 = _errs23 === errors;
 if(valid2){
@@ -12214,16 +12172,16 @@ const _errs25 = errors;
 if(true){
 if(isString(data9)){
 if(!pattern137.test(data9)){
-return refuse(validate42, instancePath+path248 + i0+path242, 137);
+return refuse(validate42, instancePath+path246 + i0+path240, 137);
 }
 else {
 if(isLonger(data9, 100)){
-return refuse(validate42, instancePath+path248 + i0+path242, 73);
+return refuse(validate42, instancePath+path246 + i0+path240, 73);
 }
 }
 }
 else {
-return refuse(validate42, instancePath+path248 + i0+path242, 1);
+return refuse(validate42, instancePath+path246 + i0+path240, 1);
 }
 }
 var valid2 = _errs25 === errors;
@@ -12238,7 +12196,7 @@ var valid2 = true;
 }
 }
 else {
-return refuse(validate42, instancePath+path248 + i0, 18);
+return refuse(validate42, instancePath+path246 + i0, 18);
 }
 }
 var valid1 = _errs6 === errors;
@@ -12249,7 +12207,7 @@ break;
 }
 }
 else {
-return refuse(validate42, instancePath+path247, 14);
+return refuse(validate42, instancePath+path245, 14);
 }
 }
 var valid0 = _errs4 === errors;
@@ -12259,7 +12217,7 @@ const _errs27 = errors;
 if(true){
 if(isArray(data10)){
 if(data10.length > 1000){
-return refuse(validate42, instancePath+path253, 30);
+return refuse(validate42, instancePath+path251, 30);
 }
 else {
 var valid6 = true;
@@ -12278,7 +12236,7 @@ data11.action = "accept";
 const _errs31 = errors;
 for(const key2 in data11){
 if(!((((((key2 === "protocol") || (key2 === "ports")) || (key2 === "peers")) || (key2 === "action")) || (key2 === "comment")) || (key2 === "user"))){
-return refuse(validate42, instancePath+path254 + i3, 0);
+return refuse(validate42, instancePath+path252 + i3, 0);
 break;
 }
 }
@@ -12286,10 +12244,10 @@ if(_errs31 === errors){
 let data12 = data11.protocol;
 const _errs32 = errors;
 if(!isString(data12)){
-return refuse(validate42, instancePath+path254 + i3+path249, 1);
+return refuse(validate42, instancePath+path252 + i3+path247, 1);
 }
 if(!(((data12 === "tcp") || (data12 === "udp")) || (data12 === "any"))){
-return refuse(validate42, instancePath+path254 + i3+path249, 50);
+return refuse(validate42, instancePath+path252 + i3+path247, 50);
 }
 var valid7 = _errs32 === errors;
 if(valid7){
@@ -12299,11 +12257,11 @@ const _errs34 = errors;
 if(true){
 if(isArray(data13)){
 if(data13.length > 100){
-return refuse(validate42, instancePath+path254 + i3+path80, 37);
+return refuse(validate42, instancePath+path252 + i3+path78, 37);
 }
 else {
 if(data13.length < 1){
-return refuse(validate42, instancePath+path254 + i3+path80, 42);
+return refuse(validate42, instancePath+path252 + i3+path78, 42);
 }
 else {
 var valid8 = true;
@@ -12315,18 +12273,18 @@ const _errs37 = errors;
 let valid9 = false;
 const _errs38 = errors;
 if(!(isInteger(data14))){
-vErrors = noted(vErrors, instancePath+path254 + i3+path81 + i4, 3);
+vErrors = noted(vErrors, instancePath+path252 + i3+path79 + i4, 3);
 errors++;
 }
 if(errors === _errs38){
 if(isNumber(data14)){
 if(data14 > 65535 || isNaN(data14)){
-vErrors = noted(vErrors, instancePath+path254 + i3+path81 + i4, 44);
+vErrors = noted(vErrors, instancePath+path252 + i3+path79 + i4, 44);
 errors++;
 }
 else {
 if(data14 < 1 || isNaN(data14)){
-vErrors = noted(vErrors, instancePath+path254 + i3+path81 + i4, 5);
+vErrors = noted(vErrors, instancePath+path252 + i3+path79 + i4, 5);
 errors++;
 }
 }
@@ -12338,19 +12296,19 @@ const _errs40 = errors;
 if(true){
 if(isString(data14)){
 if(!pattern135.test(data14)){
-vErrors = noted(vErrors, instancePath+path254 + i3+path81 + i4, 135);
+vErrors = noted(vErrors, instancePath+path252 + i3+path79 + i4, 135);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path254 + i3+path81 + i4, 1);
+vErrors = noted(vErrors, instancePath+path252 + i3+path79 + i4, 1);
 errors++;
 }
 }
 var _valid1 = _errs40 === errors;
 valid9 = valid9 || _valid1;
 if(!valid9){
-vErrors = noted(vErrors, instancePath+path254 + i3+path81 + i4, 10);
+vErrors = noted(vErrors, instancePath+path252 + i3+path79 + i4, 10);
 errors++;
 validate42.errors = vErrors;
 return false;
@@ -12375,7 +12333,7 @@ break;
 }
 }
 else {
-return refuse(validate42, instancePath+path254 + i3+path80, 14);
+return refuse(validate42, instancePath+path252 + i3+path78, 14);
 }
 }
 var valid7 = _errs34 === errors;
@@ -12390,11 +12348,11 @@ const _errs42 = errors;
 if(true){
 if(isArray(data15)){
 if(data15.length > 1000){
-return refuse(validate42, instancePath+path254 + i3+path250, 30);
+return refuse(validate42, instancePath+path252 + i3+path248, 30);
 }
 else {
 if(data15.length < 1){
-return refuse(validate42, instancePath+path254 + i3+path250, 42);
+return refuse(validate42, instancePath+path252 + i3+path248, 42);
 }
 else {
 var valid10 = true;
@@ -12408,12 +12366,12 @@ const _errs46 = errors;
 if(true){
 if(isString(data16)){
 if(!pattern136.test(data16)){
-vErrors = noted(vErrors, instancePath+path254 + i3+path251 + i5, 136);
+vErrors = noted(vErrors, instancePath+path252 + i3+path249 + i5, 136);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path254 + i3+path251 + i5, 1);
+vErrors = noted(vErrors, instancePath+path252 + i3+path249 + i5, 1);
 errors++;
 }
 }
@@ -12421,17 +12379,17 @@ var _valid2 = _errs46 === errors;
 valid11 = valid11 || _valid2;
 const _errs48 = errors;
 if(!isString(data16)){
-vErrors = noted(vErrors, instancePath+path254 + i3+path251 + i5, 1);
+vErrors = noted(vErrors, instancePath+path252 + i3+path249 + i5, 1);
 errors++;
 }
 if("self" !== data16){
-vErrors = noted(vErrors, instancePath+path254 + i3+path251 + i5, 2);
+vErrors = noted(vErrors, instancePath+path252 + i3+path249 + i5, 2);
 errors++;
 }
 var _valid2 = _errs48 === errors;
 valid11 = valid11 || _valid2;
 if(!valid11){
-vErrors = noted(vErrors, instancePath+path254 + i3+path251 + i5, 10);
+vErrors = noted(vErrors, instancePath+path252 + i3+path249 + i5, 10);
 errors++;
 validate42.errors = vErrors;
 return false;
@@ -12456,7 +12414,7 @@ break;
 }
 }
 else {
-return refuse(validate42, instancePath+path254 + i3+path250, 14);
+return refuse(validate42, instancePath+path252 + i3+path248, 14);
 }
 }
 var valid7 = _errs42 === errors;
@@ -12468,10 +12426,10 @@ if(valid7){
 let data17 = data11.action;
 const _errs50 = errors;
 if(!isString(data17)){
-return refuse(validate42, instancePath+path254 + i3+path252, 1);
+return refuse(validate42, instancePath+path252 + i3+path250, 1);
 }
 if(!(((data17 === "accept") || (data17 === "drop")) || (data17 === "reject"))){
-return refuse(validate42, instancePath+path254 + i3+path252, 50);
+return refuse(validate42, instancePath+path252 + i3+path250, 50);
 }
 var valid7 = _errs50 === errors;
 if(valid7){
@@ -12481,16 +12439,16 @@ const _errs52 = errors;
 if(true){
 if(isString(data18)){
 if(!pattern137.test(data18)){
-return refuse(validate42, instancePath+path254 + i3+path242, 137);
+return refuse(validate42, instancePath+path252 + i3+path240, 137);
 }
 else {
 if(isLonger(data18, 100)){
-return refuse(validate42, instancePath+path254 + i3+path242, 73);
+return refuse(validate42, instancePath+path252 + i3+path240, 73);
 }
 }
 }
 else {
-return refuse(validate42, instancePath+path254 + i3+path242, 1);
+return refuse(validate42, instancePath+path252 + i3+path240, 1);
 }
 }
 var valid7 = _errs52 === errors;
@@ -12505,11 +12463,11 @@ const _errs54 = errors;
 if(true){
 if(isString(data19)){
 if(!pattern62.test(data19)){
-return refuse(validate42, instancePath+path254 + i3+path175, 87);
+return refuse(validate42, instancePath+path252 + i3+path173, 87);
 }
 }
 else {
-return refuse(validate42, instancePath+path254 + i3+path175, 1);
+return refuse(validate42, instancePath+path252 + i3+path173, 1);
 }
 }
 var valid7 = _errs54 === errors;
@@ -12525,7 +12483,7 @@ var valid7 = true;
 }
 }
 else {
-return refuse(validate42, instancePath+path254 + i3, 18);
+return refuse(validate42, instancePath+path252 + i3, 18);
 }
 }
 var valid6 = _errs29 === errors;
@@ -12536,7 +12494,7 @@ break;
 }
 }
 else {
-return refuse(validate42, instancePath+path253, 14);
+return refuse(validate42, instancePath+path251, 14);
 }
 }
 var valid0 = _errs27 === errors;
@@ -12544,10 +12502,10 @@ if(valid0){
 let data20 = data.ingressPolicy;
 const _errs56 = errors;
 if(!isString(data20)){
-return refuse(validate42, instancePath+path255, 1);
+return refuse(validate42, instancePath+path253, 1);
 }
 if(!((data20 === "accept") || (data20 === "drop"))){
-return refuse(validate42, instancePath+path255, 50);
+return refuse(validate42, instancePath+path253, 50);
 }
 var valid0 = _errs56 === errors;
 if(valid0){
@@ -12555,10 +12513,10 @@ if(data.publishedPorts !== undefined){
 let data21 = data.publishedPorts;
 const _errs58 = errors;
 if(!isString(data21)){
-return refuse(validate42, instancePath+path256, 1);
+return refuse(validate42, instancePath+path254, 1);
 }
 if(!((data21 === "filter") || (data21 === "open"))){
-return refuse(validate42, instancePath+path256, 50);
+return refuse(validate42, instancePath+path254, 50);
 }
 var valid0 = _errs58 === errors;
 }
@@ -12569,10 +12527,10 @@ if(valid0){
 let data22 = data.egressPolicy;
 const _errs60 = errors;
 if(!isString(data22)){
-return refuse(validate42, instancePath+path257, 1);
+return refuse(validate42, instancePath+path255, 1);
 }
 if(!((data22 === "accept") || (data22 === "drop"))){
-return refuse(validate42, instancePath+path257, 50);
+return refuse(validate42, instancePath+path255, 50);
 }
 var valid0 = _errs60 === errors;
 if(valid0){
@@ -12585,16 +12543,16 @@ if(valid0){
 let data24 = data.undoAfterMs;
 const _errs64 = errors;
 if(!(isInteger(data24))){
-return refuse(validate42, instancePath+path258, 3);
+return refuse(validate42, instancePath+path256, 3);
 }
 if(errors === _errs64){
 if(isNumber(data24)){
 if(data24 > 600000 || isNaN(data24)){
-return refuse(validate42, instancePath+path258, 15);
+return refuse(validate42, instancePath+path256, 15);
 }
 else {
 if(data24 < 10000 || isNaN(data24)){
-return refuse(validate42, instancePath+path258, 138);
+return refuse(validate42, instancePath+path256, 138);
 }
 }
 }
@@ -12647,16 +12605,16 @@ const _errs2 = errors;
 if(true){
 if(isString(data0)){
 if(!pattern45.test(data0)){
-return refuse(validate43, instancePath+path71, 71);
+return refuse(validate43, instancePath+path69, 71);
 }
 else {
 if(isLonger(data0, 4096)){
-return refuse(validate43, instancePath+path71, 34);
+return refuse(validate43, instancePath+path69, 34);
 }
 }
 }
 else {
-return refuse(validate43, instancePath+path71, 1);
+return refuse(validate43, instancePath+path69, 1);
 }
 }
 var valid0 = _errs2 === errors;
@@ -12671,16 +12629,16 @@ const _errs4 = errors;
 if(true){
 if(isString(data1)){
 if(!pattern143.test(data1)){
-return refuse(validate43, instancePath+path259, 139);
+return refuse(validate43, instancePath+path257, 139);
 }
 else {
 if(isLonger(data1, 2048)){
-return refuse(validate43, instancePath+path259, 48);
+return refuse(validate43, instancePath+path257, 48);
 }
 }
 }
 else {
-return refuse(validate43, instancePath+path259, 1);
+return refuse(validate43, instancePath+path257, 1);
 }
 }
 var valid0 = _errs4 === errors;
@@ -12695,16 +12653,16 @@ const _errs6 = errors;
 if(true){
 if(isString(data2)){
 if(!pattern144.test(data2)){
-return refuse(validate43, instancePath+path260, 140);
+return refuse(validate43, instancePath+path258, 140);
 }
 else {
 if(isLonger(data2, 255)){
-return refuse(validate43, instancePath+path260, 43);
+return refuse(validate43, instancePath+path258, 43);
 }
 }
 }
 else {
-return refuse(validate43, instancePath+path260, 1);
+return refuse(validate43, instancePath+path258, 1);
 }
 }
 var valid0 = _errs6 === errors;
@@ -12728,16 +12686,16 @@ if(data.depth !== undefined){
 let data4 = data.depth;
 const _errs10 = errors;
 if(!(isInteger(data4))){
-return refuse(validate43, instancePath+path261, 3);
+return refuse(validate43, instancePath+path259, 3);
 }
 if(errors === _errs10){
 if(isNumber(data4)){
 if(data4 > 9007199254740991 || isNaN(data4)){
-return refuse(validate43, instancePath+path261, 4);
+return refuse(validate43, instancePath+path259, 4);
 }
 else {
 if(data4 < 1 || isNaN(data4)){
-return refuse(validate43, instancePath+path261, 5);
+return refuse(validate43, instancePath+path259, 5);
 }
 }
 }
@@ -12754,11 +12712,11 @@ const _errs12 = errors;
 if(true){
 if(isString(data5)){
 if(!pattern62.test(data5)){
-return refuse(validate43, instancePath+path175, 87);
+return refuse(validate43, instancePath+path173, 87);
 }
 }
 else {
-return refuse(validate43, instancePath+path175, 1);
+return refuse(validate43, instancePath+path173, 1);
 }
 }
 var valid0 = _errs12 === errors;
@@ -12777,18 +12735,18 @@ const _errs16 = errors;
 if(true){
 if(isString(key1)){
 if(!pattern79.test(key1)){
-vErrors = noted(vErrors, instancePath+path200, 102);
+vErrors = noted(vErrors, instancePath+path198, 102);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path200, 1);
+vErrors = noted(vErrors, instancePath+path198, 1);
 errors++;
 }
 }
 var valid1 = _errs16 === errors;
 if(!valid1){
-vErrors = noted(vErrors, instancePath+path200, 65);
+vErrors = noted(vErrors, instancePath+path198, 65);
 errors++;
 validate43.errors = vErrors;
 return false;
@@ -12802,11 +12760,11 @@ const _errs19 = errors;
 if(true){
 if(isString(data7)){
 if(isLonger(data7, 65536)){
-return refuse(validate43, instancePath+path201 + key2.replace(/[~/]/g, escaped), 27);
+return refuse(validate43, instancePath+path199 + key2.replace(/[~/]/g, escaped), 27);
 }
 }
 else {
-return refuse(validate43, instancePath+path201 + key2.replace(/[~/]/g, escaped), 1);
+return refuse(validate43, instancePath+path199 + key2.replace(/[~/]/g, escaped), 1);
 }
 }
 var valid2 = _errs19 === errors;
@@ -12817,7 +12775,7 @@ break;
 }
 }
 else {
-return refuse(validate43, instancePath+path200, 18);
+return refuse(validate43, instancePath+path198, 18);
 }
 }
 var valid0 = _errs14 === errors;
@@ -12890,16 +12848,16 @@ if(true){
 if(data.gid !== undefined){
 let data1 = data.gid;
 if(!(isInteger(data1))){
-return refuse(validate44, instancePath+path262, 3);
+return refuse(validate44, instancePath+path260, 3);
 }
 if(true){
 if(isNumber(data1)){
 if(data1 > 4294967294 || isNaN(data1)){
-return refuse(validate44, instancePath+path262, 143);
+return refuse(validate44, instancePath+path260, 143);
 }
 else {
 if(data1 < 0 || isNaN(data1)){
-return refuse(validate44, instancePath+path262, 7);
+return refuse(validate44, instancePath+path260, 7);
 }
 }
 }
@@ -12909,7 +12867,7 @@ else {
 }
 if(true){
 if(typeof data.system !== "boolean"){
-return refuse(validate44, instancePath+path263, 28);
+return refuse(validate44, instancePath+path261, 28);
 }
 }
 }
@@ -12961,16 +12919,16 @@ let data0 = data.path;
 if(true){
 if(isString(data0)){
 if(!pattern45.test(data0)){
-return refuse(validate45, instancePath+path71, 71);
+return refuse(validate45, instancePath+path69, 71);
 }
 else {
 if(isLonger(data0, 4096)){
-return refuse(validate45, instancePath+path71, 34);
+return refuse(validate45, instancePath+path69, 34);
 }
 }
 }
 else {
-return refuse(validate45, instancePath+path71, 1);
+return refuse(validate45, instancePath+path69, 1);
 }
 }
 }
@@ -12998,11 +12956,11 @@ let data2 = data.apply;
 if(true){
 if(isArray(data2)){
 if(data2.length > 256){
-return refuse(validate45, instancePath+path264, 52);
+return refuse(validate45, instancePath+path262, 52);
 }
 else {
 if(data2.length < 1){
-return refuse(validate45, instancePath+path264, 42);
+return refuse(validate45, instancePath+path262, 42);
 }
 else {
 const len0 = data2.length;
@@ -13011,11 +12969,11 @@ let data3 = data2[i0];
 if(true){
 if(isString(data3)){
 if(isLonger(data3, 65536)){
-return refuse(validate45, instancePath+path265 + i0, 27);
+return refuse(validate45, instancePath+path263 + i0, 27);
 }
 }
 else {
-return refuse(validate45, instancePath+path265 + i0, 1);
+return refuse(validate45, instancePath+path263 + i0, 1);
 }
 }
 if(!true){
@@ -13026,7 +12984,7 @@ break;
 }
 }
 else {
-return refuse(validate45, instancePath+path264, 14);
+return refuse(validate45, instancePath+path262, 14);
 }
 }
 }
@@ -13037,11 +12995,11 @@ let data4 = data.owner;
 if(true){
 if(isString(data4)){
 if(!pattern62.test(data4)){
-return refuse(validate45, instancePath+path165, 87);
+return refuse(validate45, instancePath+path163, 87);
 }
 }
 else {
-return refuse(validate45, instancePath+path165, 1);
+return refuse(validate45, instancePath+path163, 1);
 }
 }
 if(true){
@@ -13049,26 +13007,26 @@ let data5 = data.group;
 if(true){
 if(isString(data5)){
 if(!pattern62.test(data5)){
-return refuse(validate45, instancePath+path78, 87);
+return refuse(validate45, instancePath+path76, 87);
 }
 }
 else {
-return refuse(validate45, instancePath+path78, 1);
+return refuse(validate45, instancePath+path76, 1);
 }
 }
 if(true){
 let data6 = data.mode;
 if(!(isInteger(data6))){
-return refuse(validate45, instancePath+path160, 3);
+return refuse(validate45, instancePath+path158, 3);
 }
 if(true){
 if(isNumber(data6)){
 if(data6 > 4095 || isNaN(data6)){
-return refuse(validate45, instancePath+path160, 84);
+return refuse(validate45, instancePath+path158, 84);
 }
 else {
 if(data6 < 0 || isNaN(data6)){
-return refuse(validate45, instancePath+path160, 7);
+return refuse(validate45, instancePath+path158, 7);
 }
 }
 }
@@ -13079,11 +13037,11 @@ let data7 = data.validate;
 if(true){
 if(isArray(data7)){
 if(data7.length > 256){
-return refuse(validate45, instancePath+path243, 52);
+return refuse(validate45, instancePath+path241, 52);
 }
 else {
 if(data7.length < 1){
-return refuse(validate45, instancePath+path243, 42);
+return refuse(validate45, instancePath+path241, 42);
 }
 else {
 const len1 = data7.length;
@@ -13092,11 +13050,11 @@ let data8 = data7[i1];
 if(true){
 if(isString(data8)){
 if(isLonger(data8, 65536)){
-return refuse(validate45, instancePath+path244 + i1, 27);
+return refuse(validate45, instancePath+path242 + i1, 27);
 }
 }
 else {
-return refuse(validate45, instancePath+path244 + i1, 1);
+return refuse(validate45, instancePath+path242 + i1, 1);
 }
 }
 if(!true){
@@ -13107,7 +13065,7 @@ break;
 }
 }
 else {
-return refuse(validate45, instancePath+path243, 14);
+return refuse(validate45, instancePath+path241, 14);
 }
 }
 }
@@ -13116,16 +13074,16 @@ else {
 if(true){
 let data9 = data.undoAfterMs;
 if(!(isInteger(data9))){
-return refuse(validate45, instancePath+path258, 3);
+return refuse(validate45, instancePath+path256, 3);
 }
 if(true){
 if(isNumber(data9)){
 if(data9 > 600000 || isNaN(data9)){
-return refuse(validate45, instancePath+path258, 15);
+return refuse(validate45, instancePath+path256, 15);
 }
 else {
 if(data9 < 10000 || isNaN(data9)){
-return refuse(validate45, instancePath+path258, 138);
+return refuse(validate45, instancePath+path256, 138);
 }
 }
 }
@@ -13262,12 +13220,12 @@ if(true){
 if(errors === _errs8){
 if(isString(data1)){
 if(!pattern153.test(data1)){
-vErrors = noted(vErrors, instancePath+path266, 146);
+vErrors = noted(vErrors, instancePath+path264, 146);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path266, 1);
+vErrors = noted(vErrors, instancePath+path264, 1);
 errors++;
 }
 }
@@ -13279,12 +13237,12 @@ if(true){
 if(errors === _errs10){
 if(isString(data1)){
 if(!pattern154.test(data1)){
-vErrors = noted(vErrors, instancePath+path266, 147);
+vErrors = noted(vErrors, instancePath+path264, 147);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path266, 1);
+vErrors = noted(vErrors, instancePath+path264, 1);
 errors++;
 }
 }
@@ -13292,7 +13250,7 @@ errors++;
 var _valid1 = _errs10 === errors;
 valid2 = valid2 || _valid1;
 if(!valid2){
-vErrors = noted(vErrors, instancePath+path266, 10);
+vErrors = noted(vErrors, instancePath+path264, 10);
 errors++;
 }
 else {
@@ -13312,12 +13270,12 @@ const _errs12 = errors;
 if(true){
 if(isArray(data1)){
 if(data1.length > 16){
-vErrors = noted(vErrors, instancePath+path266, 38);
+vErrors = noted(vErrors, instancePath+path264, 38);
 errors++;
 }
 else {
 if(data1.length < 1){
-vErrors = noted(vErrors, instancePath+path266, 42);
+vErrors = noted(vErrors, instancePath+path264, 42);
 errors++;
 }
 else {
@@ -13333,12 +13291,12 @@ if(true){
 if(errors === _errs16){
 if(isString(data2)){
 if(!pattern153.test(data2)){
-vErrors = noted(vErrors, instancePath+path267 + i0, 146);
+vErrors = noted(vErrors, instancePath+path265 + i0, 146);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path267 + i0, 1);
+vErrors = noted(vErrors, instancePath+path265 + i0, 1);
 errors++;
 }
 }
@@ -13350,12 +13308,12 @@ if(true){
 if(errors === _errs18){
 if(isString(data2)){
 if(!pattern154.test(data2)){
-vErrors = noted(vErrors, instancePath+path267 + i0, 147);
+vErrors = noted(vErrors, instancePath+path265 + i0, 147);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path267 + i0, 1);
+vErrors = noted(vErrors, instancePath+path265 + i0, 1);
 errors++;
 }
 }
@@ -13363,7 +13321,7 @@ errors++;
 var _valid2 = _errs18 === errors;
 valid4 = valid4 || _valid2;
 if(!valid4){
-vErrors = noted(vErrors, instancePath+path267 + i0, 10);
+vErrors = noted(vErrors, instancePath+path265 + i0, 10);
 errors++;
 }
 else {
@@ -13386,14 +13344,14 @@ break;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path266, 14);
+vErrors = noted(vErrors, instancePath+path264, 14);
 errors++;
 }
 }
 var _valid0 = _errs12 === errors;
 valid1 = valid1 || _valid0;
 if(!valid1){
-vErrors = noted(vErrors, instancePath+path266, 10);
+vErrors = noted(vErrors, instancePath+path264, 10);
 errors++;
 validate47.errors = vErrors;
 return false;
@@ -13420,7 +13378,7 @@ const _errs20 = errors;
 if(true){
 if(isArray(data3)){
 if(data3.length > 50){
-return refuse(validate47, instancePath+path268, 78);
+return refuse(validate47, instancePath+path266, 78);
 }
 else {
 var valid5 = true;
@@ -13431,16 +13389,16 @@ const _errs22 = errors;
 if(true){
 if(isString(data4)){
 if(!pattern152.test(data4)){
-return refuse(validate47, instancePath+path269 + i1, 145);
+return refuse(validate47, instancePath+path267 + i1, 145);
 }
 else {
 if(isLonger(data4, 253)){
-return refuse(validate47, instancePath+path269 + i1, 54);
+return refuse(validate47, instancePath+path267 + i1, 54);
 }
 }
 }
 else {
-return refuse(validate47, instancePath+path269 + i1, 1);
+return refuse(validate47, instancePath+path267 + i1, 1);
 }
 }
 var valid5 = _errs22 === errors;
@@ -13451,7 +13409,7 @@ break;
 }
 }
 else {
-return refuse(validate47, instancePath+path268, 14);
+return refuse(validate47, instancePath+path266, 14);
 }
 }
 var valid0 = _errs20 === errors;
@@ -13491,10 +13449,10 @@ if(true){
 if(data.enabled !== undefined){
 let data0 = data.enabled;
 if(!isString(data0)){
-return refuse(validate48, instancePath+path270, 1);
+return refuse(validate48, instancePath+path268, 1);
 }
 if(!(((data0 === "always") || (data0 === "madvise")) || (data0 === "never"))){
-return refuse(validate48, instancePath+path270, 50);
+return refuse(validate48, instancePath+path268, 50);
 }
 }
 else {
@@ -13503,10 +13461,10 @@ if(true){
 if(data.defrag !== undefined){
 let data1 = data.defrag;
 if(!isString(data1)){
-return refuse(validate48, instancePath+path271, 1);
+return refuse(validate48, instancePath+path269, 1);
 }
 if(!(((((data1 === "always") || (data1 === "defer")) || (data1 === "defer+madvise")) || (data1 === "madvise")) || (data1 === "never"))){
-return refuse(validate48, instancePath+path271, 50);
+return refuse(validate48, instancePath+path269, 50);
 }
 }
 else {
@@ -13577,18 +13535,18 @@ const _errs6 = errors;
 if(true){
 if(isString(key1)){
 if(!pattern158.test(key1)){
-vErrors = noted(vErrors, instancePath+path176, 148);
+vErrors = noted(vErrors, instancePath+path174, 148);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path176, 1);
+vErrors = noted(vErrors, instancePath+path174, 1);
 errors++;
 }
 }
 var valid1 = _errs6 === errors;
 if(!valid1){
-vErrors = noted(vErrors, instancePath+path176, 65);
+vErrors = noted(vErrors, instancePath+path174, 65);
 errors++;
 validate49.errors = vErrors;
 return false;
@@ -13602,16 +13560,16 @@ const _errs9 = errors;
 if(true){
 if(isString(data2)){
 if(!pattern160.test(data2)){
-return refuse(validate49, instancePath+path213 + key2.replace(/[~/]/g, escaped), 149);
+return refuse(validate49, instancePath+path211 + key2.replace(/[~/]/g, escaped), 149);
 }
 else {
 if(isLonger(data2, 1024)){
-return refuse(validate49, instancePath+path213 + key2.replace(/[~/]/g, escaped), 40);
+return refuse(validate49, instancePath+path211 + key2.replace(/[~/]/g, escaped), 40);
 }
 }
 }
 else {
-return refuse(validate49, instancePath+path213 + key2.replace(/[~/]/g, escaped), 1);
+return refuse(validate49, instancePath+path211 + key2.replace(/[~/]/g, escaped), 1);
 }
 }
 var valid2 = _errs9 === errors;
@@ -13622,7 +13580,7 @@ break;
 }
 }
 else {
-return refuse(validate49, instancePath+path176, 18);
+return refuse(validate49, instancePath+path174, 18);
 }
 }
 var valid0 = _errs4 === errors;
@@ -13678,16 +13636,16 @@ const _errs2 = errors;
 if(true){
 if(isString(data0)){
 if(!pattern161.test(data0)){
-return refuse(validate50, instancePath+path272, 150);
+return refuse(validate50, instancePath+path270, 150);
 }
 else {
 if(isLonger(data0, 100)){
-return refuse(validate50, instancePath+path272, 73);
+return refuse(validate50, instancePath+path270, 73);
 }
 }
 }
 else {
-return refuse(validate50, instancePath+path272, 1);
+return refuse(validate50, instancePath+path270, 1);
 }
 }
 var valid0 = _errs2 === errors;
@@ -13704,16 +13662,16 @@ if(isTable(data1)){
 for(const key1 in data1){
 const _errs6 = errors;
 if(!isString(key1)){
-vErrors = noted(vErrors, instancePath+path273, 1);
+vErrors = noted(vErrors, instancePath+path271, 1);
 errors++;
 }
 if(!(((((((((((((((((((key1 === "core") || (key1 === "data")) || (key1 === "fsize")) || (key1 === "memlock")) || (key1 === "nofile")) || (key1 === "rss")) || (key1 === "stack")) || (key1 === "cpu")) || (key1 === "nproc")) || (key1 === "as")) || (key1 === "maxlogins")) || (key1 === "maxsyslogins")) || (key1 === "nonewprivs")) || (key1 === "priority")) || (key1 === "locks")) || (key1 === "sigpending")) || (key1 === "msgqueue")) || (key1 === "nice")) || (key1 === "rtprio"))){
-vErrors = noted(vErrors, instancePath+path273, 50);
+vErrors = noted(vErrors, instancePath+path271, 50);
 errors++;
 }
 var valid1 = _errs6 === errors;
 if(!valid1){
-vErrors = noted(vErrors, instancePath+path273, 65);
+vErrors = noted(vErrors, instancePath+path271, 65);
 errors++;
 validate50.errors = vErrors;
 return false;
@@ -13728,18 +13686,18 @@ const _errs10 = errors;
 let valid3 = false;
 const _errs11 = errors;
 if(!(isInteger(data2))){
-vErrors = noted(vErrors, instancePath+path274 + key2.replace(/[~/]/g, escaped), 3);
+vErrors = noted(vErrors, instancePath+path272 + key2.replace(/[~/]/g, escaped), 3);
 errors++;
 }
 if(errors === _errs11){
 if(isNumber(data2)){
 if(data2 > 9007199254740991 || isNaN(data2)){
-vErrors = noted(vErrors, instancePath+path274 + key2.replace(/[~/]/g, escaped), 4);
+vErrors = noted(vErrors, instancePath+path272 + key2.replace(/[~/]/g, escaped), 4);
 errors++;
 }
 else {
 if(data2 < -20 || isNaN(data2)){
-vErrors = noted(vErrors, instancePath+path274 + key2.replace(/[~/]/g, escaped), 151);
+vErrors = noted(vErrors, instancePath+path272 + key2.replace(/[~/]/g, escaped), 151);
 errors++;
 }
 }
@@ -13749,17 +13707,17 @@ var _valid0 = _errs11 === errors;
 valid3 = valid3 || _valid0;
 const _errs13 = errors;
 if(!isString(data2)){
-vErrors = noted(vErrors, instancePath+path274 + key2.replace(/[~/]/g, escaped), 1);
+vErrors = noted(vErrors, instancePath+path272 + key2.replace(/[~/]/g, escaped), 1);
 errors++;
 }
 if("unlimited" !== data2){
-vErrors = noted(vErrors, instancePath+path274 + key2.replace(/[~/]/g, escaped), 2);
+vErrors = noted(vErrors, instancePath+path272 + key2.replace(/[~/]/g, escaped), 2);
 errors++;
 }
 var _valid0 = _errs13 === errors;
 valid3 = valid3 || _valid0;
 if(!valid3){
-vErrors = noted(vErrors, instancePath+path274 + key2.replace(/[~/]/g, escaped), 10);
+vErrors = noted(vErrors, instancePath+path272 + key2.replace(/[~/]/g, escaped), 10);
 errors++;
 validate50.errors = vErrors;
 return false;
@@ -13783,7 +13741,7 @@ break;
 }
 }
 else {
-return refuse(validate50, instancePath+path273, 18);
+return refuse(validate50, instancePath+path271, 18);
 }
 }
 var valid0 = _errs4 === errors;
@@ -13800,16 +13758,16 @@ if(isTable(data3)){
 for(const key3 in data3){
 const _errs17 = errors;
 if(!isString(key3)){
-vErrors = noted(vErrors, instancePath+path275, 1);
+vErrors = noted(vErrors, instancePath+path273, 1);
 errors++;
 }
 if(!(((((((((((((((((((key3 === "core") || (key3 === "data")) || (key3 === "fsize")) || (key3 === "memlock")) || (key3 === "nofile")) || (key3 === "rss")) || (key3 === "stack")) || (key3 === "cpu")) || (key3 === "nproc")) || (key3 === "as")) || (key3 === "maxlogins")) || (key3 === "maxsyslogins")) || (key3 === "nonewprivs")) || (key3 === "priority")) || (key3 === "locks")) || (key3 === "sigpending")) || (key3 === "msgqueue")) || (key3 === "nice")) || (key3 === "rtprio"))){
-vErrors = noted(vErrors, instancePath+path275, 50);
+vErrors = noted(vErrors, instancePath+path273, 50);
 errors++;
 }
 var valid4 = _errs17 === errors;
 if(!valid4){
-vErrors = noted(vErrors, instancePath+path275, 65);
+vErrors = noted(vErrors, instancePath+path273, 65);
 errors++;
 validate50.errors = vErrors;
 return false;
@@ -13824,18 +13782,18 @@ const _errs21 = errors;
 let valid6 = false;
 const _errs22 = errors;
 if(!(isInteger(data4))){
-vErrors = noted(vErrors, instancePath+path276 + key4.replace(/[~/]/g, escaped), 3);
+vErrors = noted(vErrors, instancePath+path274 + key4.replace(/[~/]/g, escaped), 3);
 errors++;
 }
 if(errors === _errs22){
 if(isNumber(data4)){
 if(data4 > 9007199254740991 || isNaN(data4)){
-vErrors = noted(vErrors, instancePath+path276 + key4.replace(/[~/]/g, escaped), 4);
+vErrors = noted(vErrors, instancePath+path274 + key4.replace(/[~/]/g, escaped), 4);
 errors++;
 }
 else {
 if(data4 < -20 || isNaN(data4)){
-vErrors = noted(vErrors, instancePath+path276 + key4.replace(/[~/]/g, escaped), 151);
+vErrors = noted(vErrors, instancePath+path274 + key4.replace(/[~/]/g, escaped), 151);
 errors++;
 }
 }
@@ -13845,17 +13803,17 @@ var _valid1 = _errs22 === errors;
 valid6 = valid6 || _valid1;
 const _errs24 = errors;
 if(!isString(data4)){
-vErrors = noted(vErrors, instancePath+path276 + key4.replace(/[~/]/g, escaped), 1);
+vErrors = noted(vErrors, instancePath+path274 + key4.replace(/[~/]/g, escaped), 1);
 errors++;
 }
 if("unlimited" !== data4){
-vErrors = noted(vErrors, instancePath+path276 + key4.replace(/[~/]/g, escaped), 2);
+vErrors = noted(vErrors, instancePath+path274 + key4.replace(/[~/]/g, escaped), 2);
 errors++;
 }
 var _valid1 = _errs24 === errors;
 valid6 = valid6 || _valid1;
 if(!valid6){
-vErrors = noted(vErrors, instancePath+path276 + key4.replace(/[~/]/g, escaped), 10);
+vErrors = noted(vErrors, instancePath+path274 + key4.replace(/[~/]/g, escaped), 10);
 errors++;
 validate50.errors = vErrors;
 return false;
@@ -13879,7 +13837,7 @@ break;
 }
 }
 else {
-return refuse(validate50, instancePath+path275, 18);
+return refuse(validate50, instancePath+path273, 18);
 }
 }
 var valid0 = _errs15 === errors;
@@ -13925,16 +13883,16 @@ let data0 = data.path;
 if(true){
 if(isString(data0)){
 if(!pattern45.test(data0)){
-return refuse(validate51, instancePath+path71, 71);
+return refuse(validate51, instancePath+path69, 71);
 }
 else {
 if(isLonger(data0, 4096)){
-return refuse(validate51, instancePath+path71, 34);
+return refuse(validate51, instancePath+path69, 34);
 }
 }
 }
 else {
-return refuse(validate51, instancePath+path71, 1);
+return refuse(validate51, instancePath+path69, 1);
 }
 }
 }
@@ -13946,16 +13904,16 @@ let data1 = data.target;
 if(true){
 if(isString(data1)){
 if(isLonger(data1, 4095)){
-return refuse(validate51, instancePath+path277, 152);
+return refuse(validate51, instancePath+path275, 152);
 }
 else {
 if(data1.length < 1){
-return refuse(validate51, instancePath+path277, 21);
+return refuse(validate51, instancePath+path275, 21);
 }
 }
 }
 else {
-return refuse(validate51, instancePath+path277, 1);
+return refuse(validate51, instancePath+path275, 1);
 }
 }
 }
@@ -14037,24 +13995,24 @@ const _errs6 = errors;
 if(true){
 if(isString(key1)){
 if(isLonger(key1, 256)){
-vErrors = noted(vErrors, instancePath+path278, 51);
+vErrors = noted(vErrors, instancePath+path276, 51);
 errors++;
 }
 else {
 if(key1.length < 1){
-vErrors = noted(vErrors, instancePath+path278, 21);
+vErrors = noted(vErrors, instancePath+path276, 21);
 errors++;
 }
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path278, 1);
+vErrors = noted(vErrors, instancePath+path276, 1);
 errors++;
 }
 }
 var valid1 = _errs6 === errors;
 if(!valid1){
-vErrors = noted(vErrors, instancePath+path278, 65);
+vErrors = noted(vErrors, instancePath+path276, 65);
 errors++;
 validate52.errors = vErrors;
 return false;
@@ -14068,11 +14026,11 @@ const _errs9 = errors;
 if(true){
 if(isString(data2)){
 if(isLonger(data2, 65536)){
-return refuse(validate52, instancePath+path279 + key2.replace(/[~/]/g, escaped), 27);
+return refuse(validate52, instancePath+path277 + key2.replace(/[~/]/g, escaped), 27);
 }
 }
 else {
-return refuse(validate52, instancePath+path279 + key2.replace(/[~/]/g, escaped), 1);
+return refuse(validate52, instancePath+path277 + key2.replace(/[~/]/g, escaped), 1);
 }
 }
 var valid2 = _errs9 === errors;
@@ -14083,7 +14041,7 @@ break;
 }
 }
 else {
-return refuse(validate52, instancePath+path278, 18);
+return refuse(validate52, instancePath+path276, 18);
 }
 }
 var valid0 = _errs4 === errors;
@@ -14098,11 +14056,11 @@ const _errs11 = errors;
 if(true){
 if(isArray(data3)){
 if(data3.length > 256){
-return refuse(validate52, instancePath+path89, 52);
+return refuse(validate52, instancePath+path87, 52);
 }
 else {
 if(data3.length < 1){
-return refuse(validate52, instancePath+path89, 42);
+return refuse(validate52, instancePath+path87, 42);
 }
 else {
 var valid3 = true;
@@ -14113,11 +14071,11 @@ const _errs13 = errors;
 if(true){
 if(isString(data4)){
 if(isLonger(data4, 65536)){
-return refuse(validate52, instancePath+path168 + i0, 27);
+return refuse(validate52, instancePath+path166 + i0, 27);
 }
 }
 else {
-return refuse(validate52, instancePath+path168 + i0, 1);
+return refuse(validate52, instancePath+path166 + i0, 1);
 }
 }
 var valid3 = _errs13 === errors;
@@ -14129,7 +14087,7 @@ break;
 }
 }
 else {
-return refuse(validate52, instancePath+path89, 14);
+return refuse(validate52, instancePath+path87, 14);
 }
 }
 var valid0 = _errs11 === errors;
@@ -14144,16 +14102,16 @@ const _errs15 = errors;
 if(true){
 if(isString(data5)){
 if(isLonger(data5, 250)){
-return refuse(validate52, instancePath+path280, 31);
+return refuse(validate52, instancePath+path278, 31);
 }
 else {
 if(data5.length < 1){
-return refuse(validate52, instancePath+path280, 21);
+return refuse(validate52, instancePath+path278, 21);
 }
 }
 }
 else {
-return refuse(validate52, instancePath+path280, 1);
+return refuse(validate52, instancePath+path278, 1);
 }
 }
 var valid0 = _errs15 === errors;
@@ -14168,11 +14126,11 @@ const _errs17 = errors;
 if(true){
 if(isString(data6)){
 if(!pattern62.test(data6)){
-return refuse(validate52, instancePath+path175, 87);
+return refuse(validate52, instancePath+path173, 87);
 }
 }
 else {
-return refuse(validate52, instancePath+path175, 1);
+return refuse(validate52, instancePath+path173, 1);
 }
 }
 var valid0 = _errs17 === errors;
@@ -14191,18 +14149,18 @@ const _errs21 = errors;
 if(true){
 if(isString(key3)){
 if(!pattern79.test(key3)){
-vErrors = noted(vErrors, instancePath+path200, 102);
+vErrors = noted(vErrors, instancePath+path198, 102);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path200, 1);
+vErrors = noted(vErrors, instancePath+path198, 1);
 errors++;
 }
 }
 var valid4 = _errs21 === errors;
 if(!valid4){
-vErrors = noted(vErrors, instancePath+path200, 65);
+vErrors = noted(vErrors, instancePath+path198, 65);
 errors++;
 validate52.errors = vErrors;
 return false;
@@ -14216,11 +14174,11 @@ const _errs24 = errors;
 if(true){
 if(isString(data8)){
 if(isLonger(data8, 65536)){
-return refuse(validate52, instancePath+path201 + key4.replace(/[~/]/g, escaped), 27);
+return refuse(validate52, instancePath+path199 + key4.replace(/[~/]/g, escaped), 27);
 }
 }
 else {
-return refuse(validate52, instancePath+path201 + key4.replace(/[~/]/g, escaped), 1);
+return refuse(validate52, instancePath+path199 + key4.replace(/[~/]/g, escaped), 1);
 }
 }
 var valid5 = _errs24 === errors;
@@ -14231,7 +14189,7 @@ break;
 }
 }
 else {
-return refuse(validate52, instancePath+path200, 18);
+return refuse(validate52, instancePath+path198, 18);
 }
 }
 var valid0 = _errs19 === errors;
@@ -14308,16 +14266,16 @@ let data1 = data.charset;
 if(true){
 if(isString(data1)){
 if(!pattern166.test(data1)){
-return refuse(validate53, instancePath+path281, 155);
+return refuse(validate53, instancePath+path279, 155);
 }
 else {
 if(isLonger(data1, 30)){
-return refuse(validate53, instancePath+path281, 156);
+return refuse(validate53, instancePath+path279, 156);
 }
 }
 }
 else {
-return refuse(validate53, instancePath+path281, 1);
+return refuse(validate53, instancePath+path279, 1);
 }
 }
 if(true){
@@ -14397,11 +14355,11 @@ let data1 = data.paths;
 if(true){
 if(isArray(data1)){
 if(data1.length > 100){
-return refuse(validate54, instancePath+path123, 37);
+return refuse(validate54, instancePath+path121, 37);
 }
 else {
 if(data1.length < 1){
-return refuse(validate54, instancePath+path123, 42);
+return refuse(validate54, instancePath+path121, 42);
 }
 else {
 const len0 = data1.length;
@@ -14410,11 +14368,11 @@ let data2 = data1[i0];
 if(true){
 if(isString(data2)){
 if(!pattern168.test(data2)){
-return refuse(validate54, instancePath+path282 + i0, 157);
+return refuse(validate54, instancePath+path280 + i0, 157);
 }
 }
 else {
-return refuse(validate54, instancePath+path282 + i0, 1);
+return refuse(validate54, instancePath+path280 + i0, 1);
 }
 }
 if(!true){
@@ -14425,7 +14383,7 @@ break;
 }
 }
 else {
-return refuse(validate54, instancePath+path123, 14);
+return refuse(validate54, instancePath+path121, 14);
 }
 }
 }
@@ -14434,24 +14392,24 @@ else {
 if(true){
 let data3 = data.every;
 if(!isString(data3)){
-return refuse(validate54, instancePath+path283, 1);
+return refuse(validate54, instancePath+path281, 1);
 }
 if(!(((((data3 === "hourly") || (data3 === "daily")) || (data3 === "weekly")) || (data3 === "monthly")) || (data3 === "yearly"))){
-return refuse(validate54, instancePath+path283, 50);
+return refuse(validate54, instancePath+path281, 50);
 }
 if(true){
 let data4 = data.keep;
 if(!(isInteger(data4))){
-return refuse(validate54, instancePath+path162, 3);
+return refuse(validate54, instancePath+path160, 3);
 }
 if(true){
 if(isNumber(data4)){
 if(data4 > 10000 || isNaN(data4)){
-return refuse(validate54, instancePath+path162, 158);
+return refuse(validate54, instancePath+path160, 158);
 }
 else {
 if(data4 < 0 || isNaN(data4)){
-return refuse(validate54, instancePath+path162, 7);
+return refuse(validate54, instancePath+path160, 7);
 }
 }
 }
@@ -14462,11 +14420,11 @@ let data5 = data.size;
 if(true){
 if(isString(data5)){
 if(!pattern169.test(data5)){
-return refuse(validate54, instancePath+path99, 159);
+return refuse(validate54, instancePath+path97, 159);
 }
 }
 else {
-return refuse(validate54, instancePath+path99, 1);
+return refuse(validate54, instancePath+path97, 1);
 }
 }
 }
@@ -14487,12 +14445,12 @@ if(true){
 if(isTable(data8)){
 let missing1;
 if((((data8.mode === undefined) && (missing1 = "mode")) || ((data8.owner === undefined) && (missing1 = "owner"))) || ((data8.group === undefined) && (missing1 = "group"))){
-return refuse(validate54, instancePath+path284, lacking(missing1));
+return refuse(validate54, instancePath+path282, lacking(missing1));
 }
 else {
 for(const key1 in data8){
 if(!(((key1 === "mode") || (key1 === "owner")) || (key1 === "group"))){
-return refuse(validate54, instancePath+path284, 0);
+return refuse(validate54, instancePath+path282, 0);
 break;
 }
 }
@@ -14500,16 +14458,16 @@ if(true){
 if(data8.mode !== undefined){
 let data9 = data8.mode;
 if(!(isInteger(data9))){
-return refuse(validate54, instancePath+path285, 3);
+return refuse(validate54, instancePath+path283, 3);
 }
 if(true){
 if(isNumber(data9)){
 if(data9 > 4095 || isNaN(data9)){
-return refuse(validate54, instancePath+path285, 84);
+return refuse(validate54, instancePath+path283, 84);
 }
 else {
 if(data9 < 0 || isNaN(data9)){
-return refuse(validate54, instancePath+path285, 7);
+return refuse(validate54, instancePath+path283, 7);
 }
 }
 }
@@ -14523,11 +14481,11 @@ let data10 = data8.owner;
 if(true){
 if(isString(data10)){
 if(!pattern62.test(data10)){
-return refuse(validate54, instancePath+path286, 87);
+return refuse(validate54, instancePath+path284, 87);
 }
 }
 else {
-return refuse(validate54, instancePath+path286, 1);
+return refuse(validate54, instancePath+path284, 1);
 }
 }
 }
@@ -14539,23 +14497,23 @@ let data11 = data8.group;
 if(true){
 if(isString(data11)){
 if(!pattern62.test(data11)){
-return refuse(validate54, instancePath+path287, 87);
+return refuse(validate54, instancePath+path285, 87);
 }
 }
 else {
-return refuse(validate54, instancePath+path287, 1);
-}
-}
-}
-else {
-}
-}
-}
+return refuse(validate54, instancePath+path285, 1);
 }
 }
 }
 else {
-return refuse(validate54, instancePath+path284, 18);
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate54, instancePath+path282, 18);
 }
 }
 }
@@ -14568,12 +14526,12 @@ if(true){
 if(isTable(data12)){
 let missing2;
 if(((data12.user === undefined) && (missing2 = "user")) || ((data12.group === undefined) && (missing2 = "group"))){
-return refuse(validate54, instancePath+path288, lacking(missing2));
+return refuse(validate54, instancePath+path286, lacking(missing2));
 }
 else {
 for(const key2 in data12){
 if(!((key2 === "user") || (key2 === "group"))){
-return refuse(validate54, instancePath+path288, 0);
+return refuse(validate54, instancePath+path286, 0);
 break;
 }
 }
@@ -14583,11 +14541,11 @@ let data13 = data12.user;
 if(true){
 if(isString(data13)){
 if(!pattern62.test(data13)){
-return refuse(validate54, instancePath+path289, 87);
+return refuse(validate54, instancePath+path287, 87);
 }
 }
 else {
-return refuse(validate54, instancePath+path289, 1);
+return refuse(validate54, instancePath+path287, 1);
 }
 }
 }
@@ -14599,22 +14557,22 @@ let data14 = data12.group;
 if(true){
 if(isString(data14)){
 if(!pattern62.test(data14)){
-return refuse(validate54, instancePath+path290, 87);
+return refuse(validate54, instancePath+path288, 87);
 }
 }
 else {
-return refuse(validate54, instancePath+path290, 1);
-}
-}
-}
-else {
-}
-}
+return refuse(validate54, instancePath+path288, 1);
 }
 }
 }
 else {
-return refuse(validate54, instancePath+path288, 18);
+}
+}
+}
+}
+}
+else {
+return refuse(validate54, instancePath+path286, 18);
 }
 }
 }
@@ -14626,7 +14584,7 @@ let data15 = data.afterwards;
 if(true){
 if(isArray(data15)){
 if(data15.length > 50){
-return refuse(validate54, instancePath+path291, 78);
+return refuse(validate54, instancePath+path289, 78);
 }
 else {
 const len1 = data15.length;
@@ -14635,16 +14593,16 @@ let data16 = data15[i1];
 if(true){
 if(isString(data16)){
 if(!pattern104.test(data16)){
-return refuse(validate54, instancePath+path292 + i1, 114);
+return refuse(validate54, instancePath+path290 + i1, 114);
 }
 else {
 if(isLonger(data16, 5000)){
-return refuse(validate54, instancePath+path292 + i1, 95);
+return refuse(validate54, instancePath+path290 + i1, 95);
 }
 }
 }
 else {
-return refuse(validate54, instancePath+path292 + i1, 1);
+return refuse(validate54, instancePath+path290 + i1, 1);
 }
 }
 if(!true){
@@ -14654,7 +14612,7 @@ break;
 }
 }
 else {
-return refuse(validate54, instancePath+path291, 14);
+return refuse(validate54, instancePath+path289, 14);
 }
 }
 }
@@ -14714,16 +14672,16 @@ let data0 = data.path;
 if(true){
 if(isString(data0)){
 if(!pattern45.test(data0)){
-return refuse(validate55, instancePath+path71, 71);
+return refuse(validate55, instancePath+path69, 71);
 }
 else {
 if(isLonger(data0, 4096)){
-return refuse(validate55, instancePath+path71, 34);
+return refuse(validate55, instancePath+path69, 34);
 }
 }
 }
 else {
-return refuse(validate55, instancePath+path71, 1);
+return refuse(validate55, instancePath+path69, 1);
 }
 }
 }
@@ -14735,16 +14693,16 @@ let data1 = data.source;
 if(true){
 if(isString(data1)){
 if(!pattern176.test(data1)){
-return refuse(validate55, instancePath+path136, 160);
+return refuse(validate55, instancePath+path134, 160);
 }
 else {
 if(isLonger(data1, 4096)){
-return refuse(validate55, instancePath+path136, 34);
+return refuse(validate55, instancePath+path134, 34);
 }
 }
 }
 else {
-return refuse(validate55, instancePath+path136, 1);
+return refuse(validate55, instancePath+path134, 1);
 }
 }
 }
@@ -14771,7 +14729,7 @@ let data3 = data.options;
 if(true){
 if(isArray(data3)){
 if(data3.length > 64){
-return refuse(validate55, instancePath+path176, 41);
+return refuse(validate55, instancePath+path174, 41);
 }
 else {
 const len0 = data3.length;
@@ -14780,11 +14738,11 @@ let data4 = data3[i0];
 if(true){
 if(isString(data4)){
 if(!pattern178.test(data4)){
-return refuse(validate55, instancePath+path213 + i0, 162);
+return refuse(validate55, instancePath+path211 + i0, 162);
 }
 }
 else {
-return refuse(validate55, instancePath+path213 + i0, 1);
+return refuse(validate55, instancePath+path211 + i0, 1);
 }
 }
 if(!true){
@@ -14794,7 +14752,7 @@ break;
 }
 }
 else {
-return refuse(validate55, instancePath+path176, 14);
+return refuse(validate55, instancePath+path174, 14);
 }
 }
 if(true){
@@ -14869,11 +14827,11 @@ let data1 = data.characterSet;
 if(true){
 if(isString(data1)){
 if(!pattern180.test(data1)){
-return refuse(validate56, instancePath+path293, 164);
+return refuse(validate56, instancePath+path291, 164);
 }
 }
 else {
-return refuse(validate56, instancePath+path293, 1);
+return refuse(validate56, instancePath+path291, 1);
 }
 }
 }
@@ -14885,11 +14843,11 @@ let data2 = data.collation;
 if(true){
 if(isString(data2)){
 if(!pattern180.test(data2)){
-return refuse(validate56, instancePath+path294, 164);
+return refuse(validate56, instancePath+path292, 164);
 }
 }
 else {
-return refuse(validate56, instancePath+path294, 1);
+return refuse(validate56, instancePath+path292, 1);
 }
 }
 }
@@ -14902,7 +14860,7 @@ if(true){
 if(isTable(data3)){
 for(const key1 in data3){
 if(!(((key1 === "host") || (key1 === "port")) || (key1 === "optionFile"))){
-return refuse(validate56, instancePath+path226, 0);
+return refuse(validate56, instancePath+path224, 0);
 break;
 }
 }
@@ -14912,16 +14870,16 @@ let data4 = data3.host;
 if(true){
 if(isString(data4)){
 if(isLonger(data4, 255)){
-return refuse(validate56, instancePath+path295, 43);
+return refuse(validate56, instancePath+path293, 43);
 }
 else {
 if(data4.length < 1){
-return refuse(validate56, instancePath+path295, 21);
+return refuse(validate56, instancePath+path293, 21);
 }
 }
 }
 else {
-return refuse(validate56, instancePath+path295, 1);
+return refuse(validate56, instancePath+path293, 1);
 }
 }
 }
@@ -14931,16 +14889,16 @@ if(true){
 if(data3.port !== undefined){
 let data5 = data3.port;
 if(!(isInteger(data5))){
-return refuse(validate56, instancePath+path296, 3);
+return refuse(validate56, instancePath+path294, 3);
 }
 if(true){
 if(isNumber(data5)){
 if(data5 > 65535 || isNaN(data5)){
-return refuse(validate56, instancePath+path296, 44);
+return refuse(validate56, instancePath+path294, 44);
 }
 else {
 if(data5 < 1 || isNaN(data5)){
-return refuse(validate56, instancePath+path296, 5);
+return refuse(validate56, instancePath+path294, 5);
 }
 }
 }
@@ -14954,16 +14912,16 @@ let data6 = data3.optionFile;
 if(true){
 if(isString(data6)){
 if(!pattern45.test(data6)){
-return refuse(validate56, instancePath+path297, 71);
+return refuse(validate56, instancePath+path295, 71);
 }
 else {
 if(isLonger(data6, 4096)){
-return refuse(validate56, instancePath+path297, 34);
+return refuse(validate56, instancePath+path295, 34);
 }
 }
 }
 else {
-return refuse(validate56, instancePath+path297, 1);
+return refuse(validate56, instancePath+path295, 1);
 }
 }
 }
@@ -14974,7 +14932,7 @@ else {
 }
 }
 else {
-return refuse(validate56, instancePath+path226, 18);
+return refuse(validate56, instancePath+path224, 18);
 }
 }
 }
@@ -15024,21 +14982,21 @@ let data0 = data.user;
 if(true){
 if(isString(data0)){
 if(!pattern179.test(data0)){
-return refuse(validate57, instancePath+path175, 163);
+return refuse(validate57, instancePath+path173, 163);
 }
 else {
 if(isLonger(data0, 80)){
-return refuse(validate57, instancePath+path175, 165);
+return refuse(validate57, instancePath+path173, 165);
 }
 else {
 if(data0.length < 1){
-return refuse(validate57, instancePath+path175, 21);
+return refuse(validate57, instancePath+path173, 21);
 }
 }
 }
 }
 else {
-return refuse(validate57, instancePath+path175, 1);
+return refuse(validate57, instancePath+path173, 1);
 }
 }
 }
@@ -15049,11 +15007,11 @@ let data1 = data.from;
 if(true){
 if(isString(data1)){
 if(!pattern184.test(data1)){
-return refuse(validate57, instancePath+path186, 166);
+return refuse(validate57, instancePath+path184, 166);
 }
 }
 else {
-return refuse(validate57, instancePath+path186, 1);
+return refuse(validate57, instancePath+path184, 1);
 }
 }
 if(true){
@@ -15062,21 +15020,21 @@ let data2 = data.database;
 if(true){
 if(isString(data2)){
 if(!pattern179.test(data2)){
-return refuse(validate57, instancePath+path298, 163);
+return refuse(validate57, instancePath+path296, 163);
 }
 else {
 if(isLonger(data2, 64)){
-return refuse(validate57, instancePath+path298, 20);
+return refuse(validate57, instancePath+path296, 20);
 }
 else {
 if(data2.length < 1){
-return refuse(validate57, instancePath+path298, 21);
+return refuse(validate57, instancePath+path296, 21);
 }
 }
 }
 }
 else {
-return refuse(validate57, instancePath+path298, 1);
+return refuse(validate57, instancePath+path296, 1);
 }
 }
 }
@@ -15088,21 +15046,21 @@ let data3 = data.table;
 if(true){
 if(isString(data3)){
 if(!pattern179.test(data3)){
-return refuse(validate57, instancePath+path299, 163);
+return refuse(validate57, instancePath+path297, 163);
 }
 else {
 if(isLonger(data3, 64)){
-return refuse(validate57, instancePath+path299, 20);
+return refuse(validate57, instancePath+path297, 20);
 }
 else {
 if(data3.length < 1){
-return refuse(validate57, instancePath+path299, 21);
+return refuse(validate57, instancePath+path297, 21);
 }
 }
 }
 }
 else {
-return refuse(validate57, instancePath+path299, 1);
+return refuse(validate57, instancePath+path297, 1);
 }
 }
 }
@@ -15114,11 +15072,11 @@ let data4 = data.privileges;
 if(true){
 if(isArray(data4)){
 if(data4.length > 100){
-return refuse(validate57, instancePath+path300, 37);
+return refuse(validate57, instancePath+path298, 37);
 }
 else {
 if(data4.length < 1){
-return refuse(validate57, instancePath+path300, 42);
+return refuse(validate57, instancePath+path298, 42);
 }
 else {
 const len0 = data4.length;
@@ -15127,11 +15085,11 @@ let data5 = data4[i0];
 if(true){
 if(isString(data5)){
 if(!pattern187.test(data5)){
-return refuse(validate57, instancePath+path301 + i0, 167);
+return refuse(validate57, instancePath+path299 + i0, 167);
 }
 }
 else {
-return refuse(validate57, instancePath+path301 + i0, 1);
+return refuse(validate57, instancePath+path299 + i0, 1);
 }
 }
 if(!true){
@@ -15142,7 +15100,7 @@ break;
 }
 }
 else {
-return refuse(validate57, instancePath+path300, 14);
+return refuse(validate57, instancePath+path298, 14);
 }
 }
 }
@@ -15155,7 +15113,7 @@ if(true){
 if(isTable(data6)){
 for(const key1 in data6){
 if(!(((key1 === "host") || (key1 === "port")) || (key1 === "optionFile"))){
-return refuse(validate57, instancePath+path226, 0);
+return refuse(validate57, instancePath+path224, 0);
 break;
 }
 }
@@ -15165,16 +15123,16 @@ let data7 = data6.host;
 if(true){
 if(isString(data7)){
 if(isLonger(data7, 255)){
-return refuse(validate57, instancePath+path295, 43);
+return refuse(validate57, instancePath+path293, 43);
 }
 else {
 if(data7.length < 1){
-return refuse(validate57, instancePath+path295, 21);
+return refuse(validate57, instancePath+path293, 21);
 }
 }
 }
 else {
-return refuse(validate57, instancePath+path295, 1);
+return refuse(validate57, instancePath+path293, 1);
 }
 }
 }
@@ -15184,16 +15142,16 @@ if(true){
 if(data6.port !== undefined){
 let data8 = data6.port;
 if(!(isInteger(data8))){
-return refuse(validate57, instancePath+path296, 3);
+return refuse(validate57, instancePath+path294, 3);
 }
 if(true){
 if(isNumber(data8)){
 if(data8 > 65535 || isNaN(data8)){
-return refuse(validate57, instancePath+path296, 44);
+return refuse(validate57, instancePath+path294, 44);
 }
 else {
 if(data8 < 1 || isNaN(data8)){
-return refuse(validate57, instancePath+path296, 5);
+return refuse(validate57, instancePath+path294, 5);
 }
 }
 }
@@ -15207,16 +15165,16 @@ let data9 = data6.optionFile;
 if(true){
 if(isString(data9)){
 if(!pattern45.test(data9)){
-return refuse(validate57, instancePath+path297, 71);
+return refuse(validate57, instancePath+path295, 71);
 }
 else {
 if(isLonger(data9, 4096)){
-return refuse(validate57, instancePath+path297, 34);
+return refuse(validate57, instancePath+path295, 34);
 }
 }
 }
 else {
-return refuse(validate57, instancePath+path297, 1);
+return refuse(validate57, instancePath+path295, 1);
 }
 }
 }
@@ -15227,7 +15185,7 @@ else {
 }
 }
 else {
-return refuse(validate57, instancePath+path226, 18);
+return refuse(validate57, instancePath+path224, 18);
 }
 }
 }
@@ -15302,11 +15260,11 @@ let data1 = data.from;
 if(true){
 if(isString(data1)){
 if(!pattern184.test(data1)){
-return refuse(validate58, instancePath+path186, 166);
+return refuse(validate58, instancePath+path184, 166);
 }
 }
 else {
-return refuse(validate58, instancePath+path186, 1);
+return refuse(validate58, instancePath+path184, 1);
 }
 }
 if(true){
@@ -15315,16 +15273,16 @@ let data2 = data.password;
 if(true){
 if(isString(data2)){
 if(isLonger(data2, 256)){
-return refuse(validate58, instancePath+path75, 51);
+return refuse(validate58, instancePath+path73, 51);
 }
 else {
 if(data2.length < 1){
-return refuse(validate58, instancePath+path75, 21);
+return refuse(validate58, instancePath+path73, 21);
 }
 }
 }
 else {
-return refuse(validate58, instancePath+path75, 1);
+return refuse(validate58, instancePath+path73, 1);
 }
 }
 }
@@ -15334,10 +15292,10 @@ if(true){
 if(data.socket !== undefined){
 let data3 = data.socket;
 if(typeof data3 !== "boolean"){
-return refuse(validate58, instancePath+path302, 28);
+return refuse(validate58, instancePath+path300, 28);
 }
 if(true !== data3){
-return refuse(validate58, instancePath+path302, 2);
+return refuse(validate58, instancePath+path300, 2);
 }
 }
 else {
@@ -15349,7 +15307,7 @@ if(true){
 if(isTable(data4)){
 for(const key1 in data4){
 if(!(((key1 === "host") || (key1 === "port")) || (key1 === "optionFile"))){
-return refuse(validate58, instancePath+path226, 0);
+return refuse(validate58, instancePath+path224, 0);
 break;
 }
 }
@@ -15359,16 +15317,16 @@ let data5 = data4.host;
 if(true){
 if(isString(data5)){
 if(isLonger(data5, 255)){
-return refuse(validate58, instancePath+path295, 43);
+return refuse(validate58, instancePath+path293, 43);
 }
 else {
 if(data5.length < 1){
-return refuse(validate58, instancePath+path295, 21);
+return refuse(validate58, instancePath+path293, 21);
 }
 }
 }
 else {
-return refuse(validate58, instancePath+path295, 1);
+return refuse(validate58, instancePath+path293, 1);
 }
 }
 }
@@ -15378,16 +15336,16 @@ if(true){
 if(data4.port !== undefined){
 let data6 = data4.port;
 if(!(isInteger(data6))){
-return refuse(validate58, instancePath+path296, 3);
+return refuse(validate58, instancePath+path294, 3);
 }
 if(true){
 if(isNumber(data6)){
 if(data6 > 65535 || isNaN(data6)){
-return refuse(validate58, instancePath+path296, 44);
+return refuse(validate58, instancePath+path294, 44);
 }
 else {
 if(data6 < 1 || isNaN(data6)){
-return refuse(validate58, instancePath+path296, 5);
+return refuse(validate58, instancePath+path294, 5);
 }
 }
 }
@@ -15401,16 +15359,16 @@ let data7 = data4.optionFile;
 if(true){
 if(isString(data7)){
 if(!pattern45.test(data7)){
-return refuse(validate58, instancePath+path297, 71);
+return refuse(validate58, instancePath+path295, 71);
 }
 else {
 if(isLonger(data7, 4096)){
-return refuse(validate58, instancePath+path297, 34);
+return refuse(validate58, instancePath+path295, 34);
 }
 }
 }
 else {
-return refuse(validate58, instancePath+path297, 1);
+return refuse(validate58, instancePath+path295, 1);
 }
 }
 }
@@ -15421,7 +15379,7 @@ else {
 }
 }
 else {
-return refuse(validate58, instancePath+path226, 18);
+return refuse(validate58, instancePath+path224, 18);
 }
 }
 }
@@ -15514,16 +15472,16 @@ let data2 = data.atLeast;
 if(true){
 if(isString(data2)){
 if(!pattern193.test(data2)){
-return refuse(validate59, instancePath+path171, 169);
+return refuse(validate59, instancePath+path169, 169);
 }
 else {
 if(isLonger(data2, 200)){
-return refuse(validate59, instancePath+path171, 25);
+return refuse(validate59, instancePath+path169, 25);
 }
 }
 }
 else {
-return refuse(validate59, instancePath+path171, 1);
+return refuse(validate59, instancePath+path169, 1);
 }
 }
 }
@@ -15551,7 +15509,7 @@ let data5 = data.replaces;
 if(true){
 if(isArray(data5)){
 if(data5.length > 100){
-return refuse(validate59, instancePath+path303, 37);
+return refuse(validate59, instancePath+path301, 37);
 }
 else {
 const len0 = data5.length;
@@ -15560,16 +15518,16 @@ let data6 = data5[i0];
 if(true){
 if(isString(data6)){
 if(!pattern192.test(data6)){
-return refuse(validate59, instancePath+path304 + i0, 168);
+return refuse(validate59, instancePath+path302 + i0, 168);
 }
 else {
 if(isLonger(data6, 200)){
-return refuse(validate59, instancePath+path304 + i0, 25);
+return refuse(validate59, instancePath+path302 + i0, 25);
 }
 }
 }
 else {
-return refuse(validate59, instancePath+path304 + i0, 1);
+return refuse(validate59, instancePath+path302 + i0, 1);
 }
 }
 if(!true){
@@ -15579,7 +15537,7 @@ break;
 }
 }
 else {
-return refuse(validate59, instancePath+path303, 14);
+return refuse(validate59, instancePath+path301, 14);
 }
 }
 }
@@ -15603,7 +15561,7 @@ else {
 }
 if(true){
 if(typeof data.start !== "boolean"){
-return refuse(validate59, instancePath+path103, 28);
+return refuse(validate59, instancePath+path101, 28);
 }
 }
 }
@@ -15649,10 +15607,10 @@ break;
 if(true){
 let data0 = data.only;
 if(!isString(data0)){
-return refuse(validate60, instancePath+path305, 1);
+return refuse(validate60, instancePath+path303, 1);
 }
 if(!((data0 === "all") || (data0 === "security"))){
-return refuse(validate60, instancePath+path305, 50);
+return refuse(validate60, instancePath+path303, 50);
 }
 if(true){
 if(data.packages !== undefined){
@@ -15669,11 +15627,11 @@ let data2 = data1[i0];
 if(true){
 if(isString(data2)){
 if(!pattern196.test(data2)){
-return refuse(validate60, instancePath+path306 + i0, 170);
+return refuse(validate60, instancePath+path304 + i0, 170);
 }
 }
 else {
-return refuse(validate60, instancePath+path306 + i0, 1);
+return refuse(validate60, instancePath+path304 + i0, 1);
 }
 }
 if(!true){
@@ -15694,7 +15652,7 @@ let data3 = data.except;
 if(true){
 if(isArray(data3)){
 if(data3.length > 1000){
-return refuse(validate60, instancePath+path227, 30);
+return refuse(validate60, instancePath+path225, 30);
 }
 else {
 const len1 = data3.length;
@@ -15703,16 +15661,16 @@ let data4 = data3[i1];
 if(true){
 if(isString(data4)){
 if(!pattern197.test(data4)){
-return refuse(validate60, instancePath+path228 + i1, 171);
+return refuse(validate60, instancePath+path226 + i1, 171);
 }
 else {
 if(isLonger(data4, 200)){
-return refuse(validate60, instancePath+path228 + i1, 25);
+return refuse(validate60, instancePath+path226 + i1, 25);
 }
 }
 }
 else {
-return refuse(validate60, instancePath+path228 + i1, 1);
+return refuse(validate60, instancePath+path226 + i1, 1);
 }
 }
 if(!true){
@@ -15722,7 +15680,7 @@ break;
 }
 }
 else {
-return refuse(validate60, instancePath+path227, 14);
+return refuse(validate60, instancePath+path225, 14);
 }
 }
 }
@@ -15789,21 +15747,21 @@ let data1 = data.owner;
 if(true){
 if(isString(data1)){
 if(!pattern88.test(data1)){
-return refuse(validate61, instancePath+path165, 106);
+return refuse(validate61, instancePath+path163, 106);
 }
 else {
 if(isLonger(data1, 63)){
-return refuse(validate61, instancePath+path165, 172);
+return refuse(validate61, instancePath+path163, 172);
 }
 else {
 if(data1.length < 1){
-return refuse(validate61, instancePath+path165, 21);
+return refuse(validate61, instancePath+path163, 21);
 }
 }
 }
 }
 else {
-return refuse(validate61, instancePath+path165, 1);
+return refuse(validate61, instancePath+path163, 1);
 }
 }
 }
@@ -15823,11 +15781,11 @@ let data3 = data.encoding;
 if(true){
 if(isString(data3)){
 if(!pattern200.test(data3)){
-return refuse(validate61, instancePath+path229, 173);
+return refuse(validate61, instancePath+path227, 173);
 }
 }
 else {
-return refuse(validate61, instancePath+path229, 1);
+return refuse(validate61, instancePath+path227, 1);
 }
 }
 }
@@ -15839,21 +15797,21 @@ let data4 = data.locale;
 if(true){
 if(isString(data4)){
 if(!pattern88.test(data4)){
-return refuse(validate61, instancePath+path307, 106);
+return refuse(validate61, instancePath+path305, 106);
 }
 else {
 if(isLonger(data4, 63)){
-return refuse(validate61, instancePath+path307, 172);
+return refuse(validate61, instancePath+path305, 172);
 }
 else {
 if(data4.length < 1){
-return refuse(validate61, instancePath+path307, 21);
+return refuse(validate61, instancePath+path305, 21);
 }
 }
 }
 }
 else {
-return refuse(validate61, instancePath+path307, 1);
+return refuse(validate61, instancePath+path305, 1);
 }
 }
 }
@@ -15866,7 +15824,7 @@ if(true){
 if(isTable(data5)){
 for(const key1 in data5){
 if(!(((((((key1 === "host") || (key1 === "port")) || (key1 === "user")) || (key1 === "passwordFile")) || (key1 === "sslMode")) || (key1 === "authority")) || (key1 === "service"))){
-return refuse(validate61, instancePath+path226, 0);
+return refuse(validate61, instancePath+path224, 0);
 break;
 }
 }
@@ -15876,16 +15834,16 @@ let data6 = data5.host;
 if(true){
 if(isString(data6)){
 if(isLonger(data6, 255)){
-return refuse(validate61, instancePath+path295, 43);
+return refuse(validate61, instancePath+path293, 43);
 }
 else {
 if(data6.length < 1){
-return refuse(validate61, instancePath+path295, 21);
+return refuse(validate61, instancePath+path293, 21);
 }
 }
 }
 else {
-return refuse(validate61, instancePath+path295, 1);
+return refuse(validate61, instancePath+path293, 1);
 }
 }
 }
@@ -15895,16 +15853,16 @@ if(true){
 if(data5.port !== undefined){
 let data7 = data5.port;
 if(!(isInteger(data7))){
-return refuse(validate61, instancePath+path296, 3);
+return refuse(validate61, instancePath+path294, 3);
 }
 if(true){
 if(isNumber(data7)){
 if(data7 > 65535 || isNaN(data7)){
-return refuse(validate61, instancePath+path296, 44);
+return refuse(validate61, instancePath+path294, 44);
 }
 else {
 if(data7 < 1 || isNaN(data7)){
-return refuse(validate61, instancePath+path296, 5);
+return refuse(validate61, instancePath+path294, 5);
 }
 }
 }
@@ -15918,21 +15876,21 @@ let data8 = data5.user;
 if(true){
 if(isString(data8)){
 if(!pattern88.test(data8)){
-return refuse(validate61, instancePath+path308, 106);
+return refuse(validate61, instancePath+path306, 106);
 }
 else {
 if(isLonger(data8, 63)){
-return refuse(validate61, instancePath+path308, 172);
+return refuse(validate61, instancePath+path306, 172);
 }
 else {
 if(data8.length < 1){
-return refuse(validate61, instancePath+path308, 21);
+return refuse(validate61, instancePath+path306, 21);
 }
 }
 }
 }
 else {
-return refuse(validate61, instancePath+path308, 1);
+return refuse(validate61, instancePath+path306, 1);
 }
 }
 }
@@ -15944,10 +15902,43 @@ let data9 = data5.passwordFile;
 if(true){
 if(isString(data9)){
 if(!pattern45.test(data9)){
-return refuse(validate61, instancePath+path309, 71);
+return refuse(validate61, instancePath+path307, 71);
 }
 else {
 if(isLonger(data9, 4096)){
+return refuse(validate61, instancePath+path307, 34);
+}
+}
+}
+else {
+return refuse(validate61, instancePath+path307, 1);
+}
+}
+}
+else {
+}
+if(true){
+if(data5.sslMode !== undefined){
+let data10 = data5.sslMode;
+if(!isString(data10)){
+return refuse(validate61, instancePath+path308, 1);
+}
+if(!(((((data10 === "disable") || (data10 === "prefer")) || (data10 === "require")) || (data10 === "verify-ca")) || (data10 === "verify-full"))){
+return refuse(validate61, instancePath+path308, 50);
+}
+}
+else {
+}
+if(true){
+if(data5.authority !== undefined){
+let data11 = data5.authority;
+if(true){
+if(isString(data11)){
+if(!pattern45.test(data11)){
+return refuse(validate61, instancePath+path309, 71);
+}
+else {
+if(isLonger(data11, 4096)){
 return refuse(validate61, instancePath+path309, 34);
 }
 }
@@ -15960,59 +15951,26 @@ return refuse(validate61, instancePath+path309, 1);
 else {
 }
 if(true){
-if(data5.sslMode !== undefined){
-let data10 = data5.sslMode;
-if(!isString(data10)){
-return refuse(validate61, instancePath+path310, 1);
-}
-if(!(((((data10 === "disable") || (data10 === "prefer")) || (data10 === "require")) || (data10 === "verify-ca")) || (data10 === "verify-full"))){
-return refuse(validate61, instancePath+path310, 50);
-}
-}
-else {
-}
-if(true){
-if(data5.authority !== undefined){
-let data11 = data5.authority;
-if(true){
-if(isString(data11)){
-if(!pattern45.test(data11)){
-return refuse(validate61, instancePath+path311, 71);
-}
-else {
-if(isLonger(data11, 4096)){
-return refuse(validate61, instancePath+path311, 34);
-}
-}
-}
-else {
-return refuse(validate61, instancePath+path311, 1);
-}
-}
-}
-else {
-}
-if(true){
 if(data5.service !== undefined){
 let data12 = data5.service;
 if(true){
 if(isString(data12)){
 if(!pattern88.test(data12)){
-return refuse(validate61, instancePath+path312, 106);
+return refuse(validate61, instancePath+path310, 106);
 }
 else {
 if(isLonger(data12, 63)){
-return refuse(validate61, instancePath+path312, 172);
+return refuse(validate61, instancePath+path310, 172);
 }
 else {
 if(data12.length < 1){
-return refuse(validate61, instancePath+path312, 21);
+return refuse(validate61, instancePath+path310, 21);
 }
 }
 }
 }
 else {
-return refuse(validate61, instancePath+path312, 1);
+return refuse(validate61, instancePath+path310, 1);
 }
 }
 }
@@ -16027,7 +15985,7 @@ else {
 }
 }
 else {
-return refuse(validate61, instancePath+path226, 18);
+return refuse(validate61, instancePath+path224, 18);
 }
 }
 }
@@ -16100,21 +16058,21 @@ let data1 = data.database;
 if(true){
 if(isString(data1)){
 if(!pattern88.test(data1)){
-return refuse(validate62, instancePath+path298, 106);
+return refuse(validate62, instancePath+path296, 106);
 }
 else {
 if(isLonger(data1, 63)){
-return refuse(validate62, instancePath+path298, 172);
+return refuse(validate62, instancePath+path296, 172);
 }
 else {
 if(data1.length < 1){
-return refuse(validate62, instancePath+path298, 21);
+return refuse(validate62, instancePath+path296, 21);
 }
 }
 }
 }
 else {
-return refuse(validate62, instancePath+path298, 1);
+return refuse(validate62, instancePath+path296, 1);
 }
 }
 }
@@ -16153,7 +16111,7 @@ if(true){
 if(isTable(data3)){
 for(const key1 in data3){
 if(!(((((((key1 === "host") || (key1 === "port")) || (key1 === "user")) || (key1 === "passwordFile")) || (key1 === "sslMode")) || (key1 === "authority")) || (key1 === "service"))){
-return refuse(validate62, instancePath+path226, 0);
+return refuse(validate62, instancePath+path224, 0);
 break;
 }
 }
@@ -16163,16 +16121,16 @@ let data4 = data3.host;
 if(true){
 if(isString(data4)){
 if(isLonger(data4, 255)){
-return refuse(validate62, instancePath+path295, 43);
+return refuse(validate62, instancePath+path293, 43);
 }
 else {
 if(data4.length < 1){
-return refuse(validate62, instancePath+path295, 21);
+return refuse(validate62, instancePath+path293, 21);
 }
 }
 }
 else {
-return refuse(validate62, instancePath+path295, 1);
+return refuse(validate62, instancePath+path293, 1);
 }
 }
 }
@@ -16182,16 +16140,16 @@ if(true){
 if(data3.port !== undefined){
 let data5 = data3.port;
 if(!(isInteger(data5))){
-return refuse(validate62, instancePath+path296, 3);
+return refuse(validate62, instancePath+path294, 3);
 }
 if(true){
 if(isNumber(data5)){
 if(data5 > 65535 || isNaN(data5)){
-return refuse(validate62, instancePath+path296, 44);
+return refuse(validate62, instancePath+path294, 44);
 }
 else {
 if(data5 < 1 || isNaN(data5)){
-return refuse(validate62, instancePath+path296, 5);
+return refuse(validate62, instancePath+path294, 5);
 }
 }
 }
@@ -16205,21 +16163,21 @@ let data6 = data3.user;
 if(true){
 if(isString(data6)){
 if(!pattern88.test(data6)){
-return refuse(validate62, instancePath+path308, 106);
+return refuse(validate62, instancePath+path306, 106);
 }
 else {
 if(isLonger(data6, 63)){
-return refuse(validate62, instancePath+path308, 172);
+return refuse(validate62, instancePath+path306, 172);
 }
 else {
 if(data6.length < 1){
-return refuse(validate62, instancePath+path308, 21);
+return refuse(validate62, instancePath+path306, 21);
 }
 }
 }
 }
 else {
-return refuse(validate62, instancePath+path308, 1);
+return refuse(validate62, instancePath+path306, 1);
 }
 }
 }
@@ -16231,10 +16189,43 @@ let data7 = data3.passwordFile;
 if(true){
 if(isString(data7)){
 if(!pattern45.test(data7)){
-return refuse(validate62, instancePath+path309, 71);
+return refuse(validate62, instancePath+path307, 71);
 }
 else {
 if(isLonger(data7, 4096)){
+return refuse(validate62, instancePath+path307, 34);
+}
+}
+}
+else {
+return refuse(validate62, instancePath+path307, 1);
+}
+}
+}
+else {
+}
+if(true){
+if(data3.sslMode !== undefined){
+let data8 = data3.sslMode;
+if(!isString(data8)){
+return refuse(validate62, instancePath+path308, 1);
+}
+if(!(((((data8 === "disable") || (data8 === "prefer")) || (data8 === "require")) || (data8 === "verify-ca")) || (data8 === "verify-full"))){
+return refuse(validate62, instancePath+path308, 50);
+}
+}
+else {
+}
+if(true){
+if(data3.authority !== undefined){
+let data9 = data3.authority;
+if(true){
+if(isString(data9)){
+if(!pattern45.test(data9)){
+return refuse(validate62, instancePath+path309, 71);
+}
+else {
+if(isLonger(data9, 4096)){
 return refuse(validate62, instancePath+path309, 34);
 }
 }
@@ -16247,59 +16238,26 @@ return refuse(validate62, instancePath+path309, 1);
 else {
 }
 if(true){
-if(data3.sslMode !== undefined){
-let data8 = data3.sslMode;
-if(!isString(data8)){
-return refuse(validate62, instancePath+path310, 1);
-}
-if(!(((((data8 === "disable") || (data8 === "prefer")) || (data8 === "require")) || (data8 === "verify-ca")) || (data8 === "verify-full"))){
-return refuse(validate62, instancePath+path310, 50);
-}
-}
-else {
-}
-if(true){
-if(data3.authority !== undefined){
-let data9 = data3.authority;
-if(true){
-if(isString(data9)){
-if(!pattern45.test(data9)){
-return refuse(validate62, instancePath+path311, 71);
-}
-else {
-if(isLonger(data9, 4096)){
-return refuse(validate62, instancePath+path311, 34);
-}
-}
-}
-else {
-return refuse(validate62, instancePath+path311, 1);
-}
-}
-}
-else {
-}
-if(true){
 if(data3.service !== undefined){
 let data10 = data3.service;
 if(true){
 if(isString(data10)){
 if(!pattern88.test(data10)){
-return refuse(validate62, instancePath+path312, 106);
+return refuse(validate62, instancePath+path310, 106);
 }
 else {
 if(isLonger(data10, 63)){
-return refuse(validate62, instancePath+path312, 172);
+return refuse(validate62, instancePath+path310, 172);
 }
 else {
 if(data10.length < 1){
-return refuse(validate62, instancePath+path312, 21);
+return refuse(validate62, instancePath+path310, 21);
 }
 }
 }
 }
 else {
-return refuse(validate62, instancePath+path312, 1);
+return refuse(validate62, instancePath+path310, 1);
 }
 }
 }
@@ -16314,7 +16272,7 @@ else {
 }
 }
 else {
-return refuse(validate62, instancePath+path226, 18);
+return refuse(validate62, instancePath+path224, 18);
 }
 }
 }
@@ -16362,21 +16320,21 @@ let data0 = data.user;
 if(true){
 if(isString(data0)){
 if(!pattern88.test(data0)){
-return refuse(validate63, instancePath+path175, 106);
+return refuse(validate63, instancePath+path173, 106);
 }
 else {
 if(isLonger(data0, 63)){
-return refuse(validate63, instancePath+path175, 172);
+return refuse(validate63, instancePath+path173, 172);
 }
 else {
 if(data0.length < 1){
-return refuse(validate63, instancePath+path175, 21);
+return refuse(validate63, instancePath+path173, 21);
 }
 }
 }
 }
 else {
-return refuse(validate63, instancePath+path175, 1);
+return refuse(validate63, instancePath+path173, 1);
 }
 }
 }
@@ -16386,10 +16344,10 @@ if(true){
 if(data.privilege !== undefined){
 let data1 = data.privilege;
 if(!isString(data1)){
-return refuse(validate63, instancePath+path313, 1);
+return refuse(validate63, instancePath+path311, 1);
 }
 if(!(((((((((((data1 === "CONNECT") || (data1 === "CREATE")) || (data1 === "TEMPORARY")) || (data1 === "USAGE")) || (data1 === "SELECT")) || (data1 === "INSERT")) || (data1 === "UPDATE")) || (data1 === "DELETE")) || (data1 === "TRUNCATE")) || (data1 === "REFERENCES")) || (data1 === "TRIGGER"))){
-return refuse(validate63, instancePath+path313, 50);
+return refuse(validate63, instancePath+path311, 50);
 }
 }
 else {
@@ -16398,10 +16356,10 @@ if(true){
 if(data.on !== undefined){
 let data2 = data.on;
 if(!isString(data2)){
-return refuse(validate63, instancePath+path314, 1);
+return refuse(validate63, instancePath+path312, 1);
 }
 if(!((((data2 === "database") || (data2 === "schema")) || (data2 === "tables")) || (data2 === "sequences"))){
-return refuse(validate63, instancePath+path314, 50);
+return refuse(validate63, instancePath+path312, 50);
 }
 }
 else {
@@ -16412,21 +16370,21 @@ let data3 = data.database;
 if(true){
 if(isString(data3)){
 if(!pattern88.test(data3)){
-return refuse(validate63, instancePath+path298, 106);
+return refuse(validate63, instancePath+path296, 106);
 }
 else {
 if(isLonger(data3, 63)){
-return refuse(validate63, instancePath+path298, 172);
+return refuse(validate63, instancePath+path296, 172);
 }
 else {
 if(data3.length < 1){
-return refuse(validate63, instancePath+path298, 21);
+return refuse(validate63, instancePath+path296, 21);
 }
 }
 }
 }
 else {
-return refuse(validate63, instancePath+path298, 1);
+return refuse(validate63, instancePath+path296, 1);
 }
 }
 }
@@ -16437,21 +16395,21 @@ let data4 = data.schema;
 if(true){
 if(isString(data4)){
 if(!pattern88.test(data4)){
-return refuse(validate63, instancePath+path108, 106);
+return refuse(validate63, instancePath+path106, 106);
 }
 else {
 if(isLonger(data4, 63)){
-return refuse(validate63, instancePath+path108, 172);
+return refuse(validate63, instancePath+path106, 172);
 }
 else {
 if(data4.length < 1){
-return refuse(validate63, instancePath+path108, 21);
+return refuse(validate63, instancePath+path106, 21);
 }
 }
 }
 }
 else {
-return refuse(validate63, instancePath+path108, 1);
+return refuse(validate63, instancePath+path106, 1);
 }
 }
 if(true){
@@ -16460,21 +16418,21 @@ let data5 = data.role;
 if(true){
 if(isString(data5)){
 if(!pattern88.test(data5)){
-return refuse(validate63, instancePath+path315, 106);
+return refuse(validate63, instancePath+path313, 106);
 }
 else {
 if(isLonger(data5, 63)){
-return refuse(validate63, instancePath+path315, 172);
+return refuse(validate63, instancePath+path313, 172);
 }
 else {
 if(data5.length < 1){
-return refuse(validate63, instancePath+path315, 21);
+return refuse(validate63, instancePath+path313, 21);
 }
 }
 }
 }
 else {
-return refuse(validate63, instancePath+path315, 1);
+return refuse(validate63, instancePath+path313, 1);
 }
 }
 }
@@ -16487,7 +16445,7 @@ if(true){
 if(isTable(data6)){
 for(const key1 in data6){
 if(!(((((((key1 === "host") || (key1 === "port")) || (key1 === "user")) || (key1 === "passwordFile")) || (key1 === "sslMode")) || (key1 === "authority")) || (key1 === "service"))){
-return refuse(validate63, instancePath+path226, 0);
+return refuse(validate63, instancePath+path224, 0);
 break;
 }
 }
@@ -16497,16 +16455,16 @@ let data7 = data6.host;
 if(true){
 if(isString(data7)){
 if(isLonger(data7, 255)){
-return refuse(validate63, instancePath+path295, 43);
+return refuse(validate63, instancePath+path293, 43);
 }
 else {
 if(data7.length < 1){
-return refuse(validate63, instancePath+path295, 21);
+return refuse(validate63, instancePath+path293, 21);
 }
 }
 }
 else {
-return refuse(validate63, instancePath+path295, 1);
+return refuse(validate63, instancePath+path293, 1);
 }
 }
 }
@@ -16516,16 +16474,16 @@ if(true){
 if(data6.port !== undefined){
 let data8 = data6.port;
 if(!(isInteger(data8))){
-return refuse(validate63, instancePath+path296, 3);
+return refuse(validate63, instancePath+path294, 3);
 }
 if(true){
 if(isNumber(data8)){
 if(data8 > 65535 || isNaN(data8)){
-return refuse(validate63, instancePath+path296, 44);
+return refuse(validate63, instancePath+path294, 44);
 }
 else {
 if(data8 < 1 || isNaN(data8)){
-return refuse(validate63, instancePath+path296, 5);
+return refuse(validate63, instancePath+path294, 5);
 }
 }
 }
@@ -16539,21 +16497,21 @@ let data9 = data6.user;
 if(true){
 if(isString(data9)){
 if(!pattern88.test(data9)){
-return refuse(validate63, instancePath+path308, 106);
+return refuse(validate63, instancePath+path306, 106);
 }
 else {
 if(isLonger(data9, 63)){
-return refuse(validate63, instancePath+path308, 172);
+return refuse(validate63, instancePath+path306, 172);
 }
 else {
 if(data9.length < 1){
-return refuse(validate63, instancePath+path308, 21);
+return refuse(validate63, instancePath+path306, 21);
 }
 }
 }
 }
 else {
-return refuse(validate63, instancePath+path308, 1);
+return refuse(validate63, instancePath+path306, 1);
 }
 }
 }
@@ -16565,10 +16523,43 @@ let data10 = data6.passwordFile;
 if(true){
 if(isString(data10)){
 if(!pattern45.test(data10)){
-return refuse(validate63, instancePath+path309, 71);
+return refuse(validate63, instancePath+path307, 71);
 }
 else {
 if(isLonger(data10, 4096)){
+return refuse(validate63, instancePath+path307, 34);
+}
+}
+}
+else {
+return refuse(validate63, instancePath+path307, 1);
+}
+}
+}
+else {
+}
+if(true){
+if(data6.sslMode !== undefined){
+let data11 = data6.sslMode;
+if(!isString(data11)){
+return refuse(validate63, instancePath+path308, 1);
+}
+if(!(((((data11 === "disable") || (data11 === "prefer")) || (data11 === "require")) || (data11 === "verify-ca")) || (data11 === "verify-full"))){
+return refuse(validate63, instancePath+path308, 50);
+}
+}
+else {
+}
+if(true){
+if(data6.authority !== undefined){
+let data12 = data6.authority;
+if(true){
+if(isString(data12)){
+if(!pattern45.test(data12)){
+return refuse(validate63, instancePath+path309, 71);
+}
+else {
+if(isLonger(data12, 4096)){
 return refuse(validate63, instancePath+path309, 34);
 }
 }
@@ -16581,59 +16572,26 @@ return refuse(validate63, instancePath+path309, 1);
 else {
 }
 if(true){
-if(data6.sslMode !== undefined){
-let data11 = data6.sslMode;
-if(!isString(data11)){
-return refuse(validate63, instancePath+path310, 1);
-}
-if(!(((((data11 === "disable") || (data11 === "prefer")) || (data11 === "require")) || (data11 === "verify-ca")) || (data11 === "verify-full"))){
-return refuse(validate63, instancePath+path310, 50);
-}
-}
-else {
-}
-if(true){
-if(data6.authority !== undefined){
-let data12 = data6.authority;
-if(true){
-if(isString(data12)){
-if(!pattern45.test(data12)){
-return refuse(validate63, instancePath+path311, 71);
-}
-else {
-if(isLonger(data12, 4096)){
-return refuse(validate63, instancePath+path311, 34);
-}
-}
-}
-else {
-return refuse(validate63, instancePath+path311, 1);
-}
-}
-}
-else {
-}
-if(true){
 if(data6.service !== undefined){
 let data13 = data6.service;
 if(true){
 if(isString(data13)){
 if(!pattern88.test(data13)){
-return refuse(validate63, instancePath+path312, 106);
+return refuse(validate63, instancePath+path310, 106);
 }
 else {
 if(isLonger(data13, 63)){
-return refuse(validate63, instancePath+path312, 172);
+return refuse(validate63, instancePath+path310, 172);
 }
 else {
 if(data13.length < 1){
-return refuse(validate63, instancePath+path312, 21);
+return refuse(validate63, instancePath+path310, 21);
 }
 }
 }
 }
 else {
-return refuse(validate63, instancePath+path312, 1);
+return refuse(validate63, instancePath+path310, 1);
 }
 }
 }
@@ -16648,7 +16606,7 @@ else {
 }
 }
 else {
-return refuse(validate63, instancePath+path226, 18);
+return refuse(validate63, instancePath+path224, 18);
 }
 }
 }
@@ -16725,16 +16683,16 @@ let data1 = data.password;
 if(true){
 if(isString(data1)){
 if(isLonger(data1, 1024)){
-return refuse(validate64, instancePath+path75, 40);
+return refuse(validate64, instancePath+path73, 40);
 }
 else {
 if(data1.length < 1){
-return refuse(validate64, instancePath+path75, 21);
+return refuse(validate64, instancePath+path73, 21);
 }
 }
 }
 else {
-return refuse(validate64, instancePath+path75, 1);
+return refuse(validate64, instancePath+path73, 1);
 }
 }
 }
@@ -16775,7 +16733,7 @@ if(true){
 if(isTable(data6)){
 for(const key1 in data6){
 if(!(((((((key1 === "host") || (key1 === "port")) || (key1 === "user")) || (key1 === "passwordFile")) || (key1 === "sslMode")) || (key1 === "authority")) || (key1 === "service"))){
-return refuse(validate64, instancePath+path226, 0);
+return refuse(validate64, instancePath+path224, 0);
 break;
 }
 }
@@ -16785,16 +16743,16 @@ let data7 = data6.host;
 if(true){
 if(isString(data7)){
 if(isLonger(data7, 255)){
-return refuse(validate64, instancePath+path295, 43);
+return refuse(validate64, instancePath+path293, 43);
 }
 else {
 if(data7.length < 1){
-return refuse(validate64, instancePath+path295, 21);
+return refuse(validate64, instancePath+path293, 21);
 }
 }
 }
 else {
-return refuse(validate64, instancePath+path295, 1);
+return refuse(validate64, instancePath+path293, 1);
 }
 }
 }
@@ -16804,16 +16762,16 @@ if(true){
 if(data6.port !== undefined){
 let data8 = data6.port;
 if(!(isInteger(data8))){
-return refuse(validate64, instancePath+path296, 3);
+return refuse(validate64, instancePath+path294, 3);
 }
 if(true){
 if(isNumber(data8)){
 if(data8 > 65535 || isNaN(data8)){
-return refuse(validate64, instancePath+path296, 44);
+return refuse(validate64, instancePath+path294, 44);
 }
 else {
 if(data8 < 1 || isNaN(data8)){
-return refuse(validate64, instancePath+path296, 5);
+return refuse(validate64, instancePath+path294, 5);
 }
 }
 }
@@ -16827,21 +16785,21 @@ let data9 = data6.user;
 if(true){
 if(isString(data9)){
 if(!pattern88.test(data9)){
-return refuse(validate64, instancePath+path308, 106);
+return refuse(validate64, instancePath+path306, 106);
 }
 else {
 if(isLonger(data9, 63)){
-return refuse(validate64, instancePath+path308, 172);
+return refuse(validate64, instancePath+path306, 172);
 }
 else {
 if(data9.length < 1){
-return refuse(validate64, instancePath+path308, 21);
+return refuse(validate64, instancePath+path306, 21);
 }
 }
 }
 }
 else {
-return refuse(validate64, instancePath+path308, 1);
+return refuse(validate64, instancePath+path306, 1);
 }
 }
 }
@@ -16853,10 +16811,43 @@ let data10 = data6.passwordFile;
 if(true){
 if(isString(data10)){
 if(!pattern45.test(data10)){
-return refuse(validate64, instancePath+path309, 71);
+return refuse(validate64, instancePath+path307, 71);
 }
 else {
 if(isLonger(data10, 4096)){
+return refuse(validate64, instancePath+path307, 34);
+}
+}
+}
+else {
+return refuse(validate64, instancePath+path307, 1);
+}
+}
+}
+else {
+}
+if(true){
+if(data6.sslMode !== undefined){
+let data11 = data6.sslMode;
+if(!isString(data11)){
+return refuse(validate64, instancePath+path308, 1);
+}
+if(!(((((data11 === "disable") || (data11 === "prefer")) || (data11 === "require")) || (data11 === "verify-ca")) || (data11 === "verify-full"))){
+return refuse(validate64, instancePath+path308, 50);
+}
+}
+else {
+}
+if(true){
+if(data6.authority !== undefined){
+let data12 = data6.authority;
+if(true){
+if(isString(data12)){
+if(!pattern45.test(data12)){
+return refuse(validate64, instancePath+path309, 71);
+}
+else {
+if(isLonger(data12, 4096)){
 return refuse(validate64, instancePath+path309, 34);
 }
 }
@@ -16869,59 +16860,26 @@ return refuse(validate64, instancePath+path309, 1);
 else {
 }
 if(true){
-if(data6.sslMode !== undefined){
-let data11 = data6.sslMode;
-if(!isString(data11)){
-return refuse(validate64, instancePath+path310, 1);
-}
-if(!(((((data11 === "disable") || (data11 === "prefer")) || (data11 === "require")) || (data11 === "verify-ca")) || (data11 === "verify-full"))){
-return refuse(validate64, instancePath+path310, 50);
-}
-}
-else {
-}
-if(true){
-if(data6.authority !== undefined){
-let data12 = data6.authority;
-if(true){
-if(isString(data12)){
-if(!pattern45.test(data12)){
-return refuse(validate64, instancePath+path311, 71);
-}
-else {
-if(isLonger(data12, 4096)){
-return refuse(validate64, instancePath+path311, 34);
-}
-}
-}
-else {
-return refuse(validate64, instancePath+path311, 1);
-}
-}
-}
-else {
-}
-if(true){
 if(data6.service !== undefined){
 let data13 = data6.service;
 if(true){
 if(isString(data13)){
 if(!pattern88.test(data13)){
-return refuse(validate64, instancePath+path312, 106);
+return refuse(validate64, instancePath+path310, 106);
 }
 else {
 if(isLonger(data13, 63)){
-return refuse(validate64, instancePath+path312, 172);
+return refuse(validate64, instancePath+path310, 172);
 }
 else {
 if(data13.length < 1){
-return refuse(validate64, instancePath+path312, 21);
+return refuse(validate64, instancePath+path310, 21);
 }
 }
 }
 }
 else {
-return refuse(validate64, instancePath+path312, 1);
+return refuse(validate64, instancePath+path310, 1);
 }
 }
 }
@@ -16936,7 +16894,7 @@ else {
 }
 }
 else {
-return refuse(validate64, instancePath+path226, 18);
+return refuse(validate64, instancePath+path224, 18);
 }
 }
 }
@@ -16992,16 +16950,16 @@ const _errs2 = errors;
 if(true){
 if(isString(data0)){
 if(!pattern45.test(data0)){
-return refuse(validate65, instancePath+path71, 71);
+return refuse(validate65, instancePath+path69, 71);
 }
 else {
 if(isLonger(data0, 4096)){
-return refuse(validate65, instancePath+path71, 34);
+return refuse(validate65, instancePath+path69, 34);
 }
 }
 }
 else {
-return refuse(validate65, instancePath+path71, 1);
+return refuse(validate65, instancePath+path69, 1);
 }
 }
 var valid0 = _errs2 === errors;
@@ -17026,16 +16984,16 @@ const _errs6 = errors;
 if(true){
 if(isString(data2)){
 if(!pattern143.test(data2)){
-return refuse(validate65, instancePath+path306 + i0, 139);
+return refuse(validate65, instancePath+path304 + i0, 139);
 }
 else {
 if(isLonger(data2, 1024)){
-return refuse(validate65, instancePath+path306 + i0, 40);
+return refuse(validate65, instancePath+path304 + i0, 40);
 }
 }
 }
 else {
-return refuse(validate65, instancePath+path306 + i0, 1);
+return refuse(validate65, instancePath+path304 + i0, 1);
 }
 }
 var valid1 = _errs6 === errors;
@@ -17057,16 +17015,16 @@ const _errs8 = errors;
 if(true){
 if(isString(data3)){
 if(!pattern45.test(data3)){
-return refuse(validate65, instancePath+path316, 71);
+return refuse(validate65, instancePath+path314, 71);
 }
 else {
 if(isLonger(data3, 4096)){
-return refuse(validate65, instancePath+path316, 34);
+return refuse(validate65, instancePath+path314, 34);
 }
 }
 }
 else {
-return refuse(validate65, instancePath+path316, 1);
+return refuse(validate65, instancePath+path314, 1);
 }
 }
 var valid0 = _errs8 === errors;
@@ -17080,16 +17038,16 @@ const _errs10 = errors;
 if(true){
 if(isString(data4)){
 if(!pattern45.test(data4)){
-return refuse(validate65, instancePath+path317, 71);
+return refuse(validate65, instancePath+path315, 71);
 }
 else {
 if(isLonger(data4, 4096)){
-return refuse(validate65, instancePath+path317, 34);
+return refuse(validate65, instancePath+path315, 34);
 }
 }
 }
 else {
-return refuse(validate65, instancePath+path317, 1);
+return refuse(validate65, instancePath+path315, 1);
 }
 }
 var valid0 = _errs10 === errors;
@@ -17100,11 +17058,11 @@ const _errs12 = errors;
 if(true){
 if(isString(data5)){
 if(!pattern62.test(data5)){
-return refuse(validate65, instancePath+path175, 87);
+return refuse(validate65, instancePath+path173, 87);
 }
 }
 else {
-return refuse(validate65, instancePath+path175, 1);
+return refuse(validate65, instancePath+path173, 1);
 }
 }
 var valid0 = _errs12 === errors;
@@ -17123,18 +17081,18 @@ const _errs16 = errors;
 if(true){
 if(isString(key1)){
 if(!pattern79.test(key1)){
-vErrors = noted(vErrors, instancePath+path200, 102);
+vErrors = noted(vErrors, instancePath+path198, 102);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path200, 1);
+vErrors = noted(vErrors, instancePath+path198, 1);
 errors++;
 }
 }
 var valid2 = _errs16 === errors;
 if(!valid2){
-vErrors = noted(vErrors, instancePath+path200, 65);
+vErrors = noted(vErrors, instancePath+path198, 65);
 errors++;
 validate65.errors = vErrors;
 return false;
@@ -17148,11 +17106,11 @@ const _errs19 = errors;
 if(true){
 if(isString(data7)){
 if(isLonger(data7, 65536)){
-return refuse(validate65, instancePath+path201 + key2.replace(/[~/]/g, escaped), 27);
+return refuse(validate65, instancePath+path199 + key2.replace(/[~/]/g, escaped), 27);
 }
 }
 else {
-return refuse(validate65, instancePath+path201 + key2.replace(/[~/]/g, escaped), 1);
+return refuse(validate65, instancePath+path199 + key2.replace(/[~/]/g, escaped), 1);
 }
 }
 var valid3 = _errs19 === errors;
@@ -17163,7 +17121,7 @@ break;
 }
 }
 else {
-return refuse(validate65, instancePath+path200, 18);
+return refuse(validate65, instancePath+path198, 18);
 }
 }
 var valid0 = _errs14 === errors;
@@ -17237,10 +17195,10 @@ else {
 if(true){
 let data1 = data.when;
 if(!isString(data1)){
-return refuse(validate66, instancePath+path318, 1);
+return refuse(validate66, instancePath+path316, 1);
 }
 if(!((data1 === "required") || (data1 === "once"))){
-return refuse(validate66, instancePath+path318, 50);
+return refuse(validate66, instancePath+path316, 50);
 }
 if(true){
 if(data.path !== undefined){
@@ -17248,16 +17206,16 @@ let data2 = data.path;
 if(true){
 if(isString(data2)){
 if(!pattern45.test(data2)){
-return refuse(validate66, instancePath+path71, 71);
+return refuse(validate66, instancePath+path69, 71);
 }
 else {
 if(isLonger(data2, 4096)){
-return refuse(validate66, instancePath+path71, 34);
+return refuse(validate66, instancePath+path69, 34);
 }
 }
 }
 else {
-return refuse(validate66, instancePath+path71, 1);
+return refuse(validate66, instancePath+path69, 1);
 }
 }
 }
@@ -17269,11 +17227,11 @@ let data3 = data.command;
 if(true){
 if(isArray(data3)){
 if(data3.length > 256){
-return refuse(validate66, instancePath+path89, 52);
+return refuse(validate66, instancePath+path87, 52);
 }
 else {
 if(data3.length < 1){
-return refuse(validate66, instancePath+path89, 42);
+return refuse(validate66, instancePath+path87, 42);
 }
 else {
 const len0 = data3.length;
@@ -17282,11 +17240,11 @@ let data4 = data3[i0];
 if(true){
 if(isString(data4)){
 if(isLonger(data4, 65536)){
-return refuse(validate66, instancePath+path168 + i0, 27);
+return refuse(validate66, instancePath+path166 + i0, 27);
 }
 }
 else {
-return refuse(validate66, instancePath+path168 + i0, 1);
+return refuse(validate66, instancePath+path166 + i0, 1);
 }
 }
 if(!true){
@@ -17297,7 +17255,7 @@ break;
 }
 }
 else {
-return refuse(validate66, instancePath+path89, 14);
+return refuse(validate66, instancePath+path87, 14);
 }
 }
 }
@@ -17306,16 +17264,16 @@ else {
 if(true){
 let data5 = data.quietWithinMs;
 if(!(isInteger(data5))){
-return refuse(validate66, instancePath+path319, 3);
+return refuse(validate66, instancePath+path317, 3);
 }
 if(true){
 if(isNumber(data5)){
 if(data5 > 86400000 || isNaN(data5)){
-return refuse(validate66, instancePath+path319, 58);
+return refuse(validate66, instancePath+path317, 58);
 }
 else {
 if(data5 < 0 || isNaN(data5)){
-return refuse(validate66, instancePath+path319, 7);
+return refuse(validate66, instancePath+path317, 7);
 }
 }
 }
@@ -17376,7 +17334,7 @@ else {
 }
 if(true){
 if(typeof data.on !== "boolean"){
-return refuse(validate67, instancePath+path314, 28);
+return refuse(validate67, instancePath+path312, 28);
 }
 }
 }
@@ -17416,16 +17374,16 @@ let data0 = data.path;
 if(true){
 if(isString(data0)){
 if(!pattern235.test(data0)){
-return refuse(validate68, instancePath+path71, 176);
+return refuse(validate68, instancePath+path69, 176);
 }
 else {
 if(isLonger(data0, 1024)){
-return refuse(validate68, instancePath+path71, 40);
+return refuse(validate68, instancePath+path69, 40);
 }
 }
 }
 else {
-return refuse(validate68, instancePath+path71, 1);
+return refuse(validate68, instancePath+path69, 1);
 }
 }
 }
@@ -17485,11 +17443,11 @@ let data0 = data.port;
 if(true){
 if(isString(data0)){
 if(!pattern237.test(data0)){
-return refuse(validate69, instancePath+path66, 177);
+return refuse(validate69, instancePath+path64, 177);
 }
 }
 else {
-return refuse(validate69, instancePath+path66, 1);
+return refuse(validate69, instancePath+path64, 1);
 }
 }
 }
@@ -17571,7 +17529,7 @@ if(valid0){
 if(data.enabled !== undefined){
 const _errs4 = errors;
 if(typeof data.enabled !== "boolean"){
-return refuse(validate70, instancePath+path270, 28);
+return refuse(validate70, instancePath+path268, 28);
 }
 var valid0 = _errs4 === errors;
 }
@@ -17614,16 +17572,16 @@ const _errs12 = errors;
 if(true){
 if(isString(data5)){
 if(!pattern75.test(data5)){
-return refuse(validate70, instancePath+path320 + i0, 100);
+return refuse(validate70, instancePath+path318 + i0, 100);
 }
 else {
 if(isLonger(data5, 4200)){
-return refuse(validate70, instancePath+path320 + i0, 69);
+return refuse(validate70, instancePath+path318 + i0, 69);
 }
 }
 }
 else {
-return refuse(validate70, instancePath+path320 + i0, 1);
+return refuse(validate70, instancePath+path318 + i0, 1);
 }
 }
 var valid1 = _errs12 === errors;
@@ -17655,16 +17613,16 @@ const _errs16 = errors;
 if(true){
 if(isString(data7)){
 if(!pattern75.test(data7)){
-return refuse(validate70, instancePath+path321 + i1, 100);
+return refuse(validate70, instancePath+path319 + i1, 100);
 }
 else {
 if(isLonger(data7, 4200)){
-return refuse(validate70, instancePath+path321 + i1, 69);
+return refuse(validate70, instancePath+path319 + i1, 69);
 }
 }
 }
 else {
-return refuse(validate70, instancePath+path321 + i1, 1);
+return refuse(validate70, instancePath+path319 + i1, 1);
 }
 }
 var valid2 = _errs16 === errors;
@@ -17689,11 +17647,11 @@ const _errs18 = errors;
 if(true){
 if(isArray(data8)){
 if(data8.length > 64){
-return refuse(validate70, instancePath+path322, 41);
+return refuse(validate70, instancePath+path320, 41);
 }
 else {
 if(data8.length < 1){
-return refuse(validate70, instancePath+path322, 42);
+return refuse(validate70, instancePath+path320, 42);
 }
 else {
 var valid3 = true;
@@ -17704,16 +17662,16 @@ const _errs20 = errors;
 if(true){
 if(isString(data9)){
 if(isLonger(data9, 4096)){
-return refuse(validate70, instancePath+path323 + i2, 34);
+return refuse(validate70, instancePath+path321 + i2, 34);
 }
 else {
 if(data9.length < 1){
-return refuse(validate70, instancePath+path323 + i2, 21);
+return refuse(validate70, instancePath+path321 + i2, 21);
 }
 }
 }
 else {
-return refuse(validate70, instancePath+path323 + i2, 1);
+return refuse(validate70, instancePath+path321 + i2, 1);
 }
 }
 var valid3 = _errs20 === errors;
@@ -17725,7 +17683,7 @@ break;
 }
 }
 else {
-return refuse(validate70, instancePath+path322, 14);
+return refuse(validate70, instancePath+path320, 14);
 }
 }
 var valid0 = _errs18 === errors;
@@ -17738,10 +17696,10 @@ if(data.restart !== undefined){
 let data10 = data.restart;
 const _errs22 = errors;
 if(!isString(data10)){
-return refuse(validate70, instancePath+path324, 1);
+return refuse(validate70, instancePath+path322, 1);
 }
 if(!((data10 === "now") || (data10 === "later"))){
-return refuse(validate70, instancePath+path324, 50);
+return refuse(validate70, instancePath+path322, 50);
 }
 var valid0 = _errs22 === errors;
 }
@@ -17756,7 +17714,7 @@ const _errs25 = errors;
 let valid4 = false;
 const _errs26 = errors;
 if(typeof data11 !== "boolean"){
-vErrors = noted(vErrors, instancePath+path325, 28);
+vErrors = noted(vErrors, instancePath+path323, 28);
 errors++;
 }
 var _valid0 = _errs26 === errors;
@@ -17766,14 +17724,14 @@ if(true){
 if(isTable(data11)){
 let missing1;
 if((data11.unlessChanged === undefined) && (missing1 = "unlessChanged")){
-vErrors = noted(vErrors, instancePath+path325, lacking(missing1));
+vErrors = noted(vErrors, instancePath+path323, lacking(missing1));
 errors++;
 }
 else {
 const _errs30 = errors;
 for(const key1 in data11){
 if(!(key1 === "unlessChanged")){
-vErrors = noted(vErrors, instancePath+path325, 0);
+vErrors = noted(vErrors, instancePath+path323, 0);
 errors++;
 break;
 }
@@ -17785,7 +17743,7 @@ const _errs31 = errors;
 if(true){
 if(isArray(data12)){
 if(data12.length > 1000){
-vErrors = noted(vErrors, instancePath+path326, 30);
+vErrors = noted(vErrors, instancePath+path324, 30);
 errors++;
 }
 else {
@@ -17797,12 +17755,12 @@ const _errs33 = errors;
 if(true){
 if(isString(data13)){
 if(isLonger(data13, 4096)){
-vErrors = noted(vErrors, instancePath+path327 + i3, 34);
+vErrors = noted(vErrors, instancePath+path325 + i3, 34);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path327 + i3, 1);
+vErrors = noted(vErrors, instancePath+path325 + i3, 1);
 errors++;
 }
 }
@@ -17814,7 +17772,7 @@ break;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path326, 14);
+vErrors = noted(vErrors, instancePath+path324, 14);
 errors++;
 }
 }
@@ -17823,14 +17781,14 @@ errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path325, 18);
+vErrors = noted(vErrors, instancePath+path323, 18);
 errors++;
 }
 }
 var _valid0 = _errs28 === errors;
 valid4 = valid4 || _valid0;
 if(!valid4){
-vErrors = noted(vErrors, instancePath+path325, 10);
+vErrors = noted(vErrors, instancePath+path323, 10);
 errors++;
 validate70.errors = vErrors;
 return false;
@@ -17858,7 +17816,7 @@ const _errs35 = errors;
 if(true){
 if(isArray(data14)){
 if(data14.length > 256){
-return refuse(validate70, instancePath+path202, 52);
+return refuse(validate70, instancePath+path200, 52);
 }
 else {
 var valid7 = true;
@@ -17869,16 +17827,16 @@ const _errs37 = errors;
 if(true){
 if(isString(data15)){
 if(!pattern80.test(data15)){
-return refuse(validate70, instancePath+path203 + i4, 103);
+return refuse(validate70, instancePath+path201 + i4, 103);
 }
 else {
 if(isLonger(data15, 300)){
-return refuse(validate70, instancePath+path203 + i4, 13);
+return refuse(validate70, instancePath+path201 + i4, 13);
 }
 }
 }
 else {
-return refuse(validate70, instancePath+path203 + i4, 1);
+return refuse(validate70, instancePath+path201 + i4, 1);
 }
 }
 var valid7 = _errs37 === errors;
@@ -17889,7 +17847,7 @@ break;
 }
 }
 else {
-return refuse(validate70, instancePath+path202, 14);
+return refuse(validate70, instancePath+path200, 14);
 }
 }
 var valid0 = _errs35 === errors;
@@ -18016,11 +17974,11 @@ const _errs3 = errors;
 let valid1 = false;
 const _errs4 = errors;
 if(!isString(data0)){
-vErrors = noted(vErrors, instancePath+path71, 1);
+vErrors = noted(vErrors, instancePath+path69, 1);
 errors++;
 }
 if("all" !== data0){
-vErrors = noted(vErrors, instancePath+path71, 2);
+vErrors = noted(vErrors, instancePath+path69, 2);
 errors++;
 }
 var _valid0 = _errs4 === errors;
@@ -18029,25 +17987,25 @@ const _errs6 = errors;
 if(true){
 if(isString(data0)){
 if(!pattern45.test(data0)){
-vErrors = noted(vErrors, instancePath+path71, 71);
+vErrors = noted(vErrors, instancePath+path69, 71);
 errors++;
 }
 else {
 if(isLonger(data0, 4096)){
-vErrors = noted(vErrors, instancePath+path71, 34);
+vErrors = noted(vErrors, instancePath+path69, 34);
 errors++;
 }
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path71, 1);
+vErrors = noted(vErrors, instancePath+path69, 1);
 errors++;
 }
 }
 var _valid0 = _errs6 === errors;
 valid1 = valid1 || _valid0;
 if(!valid1){
-vErrors = noted(vErrors, instancePath+path71, 10);
+vErrors = noted(vErrors, instancePath+path69, 10);
 errors++;
 validate72.errors = vErrors;
 return false;
@@ -18071,7 +18029,7 @@ var valid0 = true;
 if(valid0){
 const _errs8 = errors;
 if(typeof data.on !== "boolean"){
-return refuse(validate72, instancePath+path314, 28);
+return refuse(validate72, instancePath+path312, 28);
 }
 var valid0 = _errs8 === errors;
 if(valid0){
@@ -18079,16 +18037,16 @@ if(data.sizeMiB !== undefined){
 let data2 = data.sizeMiB;
 const _errs10 = errors;
 if(!(isInteger(data2))){
-return refuse(validate72, instancePath+path328, 3);
+return refuse(validate72, instancePath+path326, 3);
 }
 if(errors === _errs10){
 if(isNumber(data2)){
 if(data2 > 1048576 || isNaN(data2)){
-return refuse(validate72, instancePath+path328, 178);
+return refuse(validate72, instancePath+path326, 178);
 }
 else {
 if(data2 < 1 || isNaN(data2)){
-return refuse(validate72, instancePath+path328, 5);
+return refuse(validate72, instancePath+path326, 5);
 }
 }
 }
@@ -18103,16 +18061,16 @@ if(data.priority !== undefined){
 let data3 = data.priority;
 const _errs12 = errors;
 if(!(isInteger(data3))){
-return refuse(validate72, instancePath+path222, 3);
+return refuse(validate72, instancePath+path220, 3);
 }
 if(errors === _errs12){
 if(isNumber(data3)){
 if(data3 > 32767 || isNaN(data3)){
-return refuse(validate72, instancePath+path222, 179);
+return refuse(validate72, instancePath+path220, 179);
 }
 else {
 if(data3 < 0 || isNaN(data3)){
-return refuse(validate72, instancePath+path222, 7);
+return refuse(validate72, instancePath+path220, 7);
 }
 }
 }
@@ -18184,21 +18142,21 @@ let data1 = data.value;
 if(true){
 if(isString(data1)){
 if(!pattern246.test(data1)){
-return refuse(validate73, instancePath+path329, 181);
+return refuse(validate73, instancePath+path327, 181);
 }
 else {
 if(isLonger(data1, 4096)){
-return refuse(validate73, instancePath+path329, 34);
+return refuse(validate73, instancePath+path327, 34);
 }
 else {
 if(data1.length < 1){
-return refuse(validate73, instancePath+path329, 21);
+return refuse(validate73, instancePath+path327, 21);
 }
 }
 }
 }
 else {
-return refuse(validate73, instancePath+path329, 1);
+return refuse(validate73, instancePath+path327, 1);
 }
 }
 }
@@ -18271,11 +18229,11 @@ let data1 = data.argv;
 if(true){
 if(isArray(data1)){
 if(data1.length > 256){
-return refuse(validate74, instancePath+path76, 52);
+return refuse(validate74, instancePath+path74, 52);
 }
 else {
 if(data1.length < 1){
-return refuse(validate74, instancePath+path76, 42);
+return refuse(validate74, instancePath+path74, 42);
 }
 else {
 const len0 = data1.length;
@@ -18284,11 +18242,11 @@ let data2 = data1[i0];
 if(true){
 if(isString(data2)){
 if(isLonger(data2, 65536)){
-return refuse(validate74, instancePath+path77 + i0, 27);
+return refuse(validate74, instancePath+path75 + i0, 27);
 }
 }
 else {
-return refuse(validate74, instancePath+path77 + i0, 1);
+return refuse(validate74, instancePath+path75 + i0, 1);
 }
 }
 if(!true){
@@ -18299,7 +18257,7 @@ break;
 }
 }
 else {
-return refuse(validate74, instancePath+path76, 14);
+return refuse(validate74, instancePath+path74, 14);
 }
 }
 }
@@ -18311,21 +18269,21 @@ let data3 = data.calendar;
 if(true){
 if(isString(data3)){
 if(!pattern248.test(data3)){
-return refuse(validate74, instancePath+path330, 183);
+return refuse(validate74, instancePath+path328, 183);
 }
 else {
 if(isLonger(data3, 200)){
-return refuse(validate74, instancePath+path330, 25);
+return refuse(validate74, instancePath+path328, 25);
 }
 else {
 if(data3.length < 1){
-return refuse(validate74, instancePath+path330, 21);
+return refuse(validate74, instancePath+path328, 21);
 }
 }
 }
 }
 else {
-return refuse(validate74, instancePath+path330, 1);
+return refuse(validate74, instancePath+path328, 1);
 }
 }
 }
@@ -18358,11 +18316,11 @@ let data6 = data.user;
 if(true){
 if(isString(data6)){
 if(!pattern62.test(data6)){
-return refuse(validate74, instancePath+path175, 87);
+return refuse(validate74, instancePath+path173, 87);
 }
 }
 else {
-return refuse(validate74, instancePath+path175, 1);
+return refuse(validate74, instancePath+path173, 1);
 }
 }
 }
@@ -18374,16 +18332,16 @@ let data7 = data.directory;
 if(true){
 if(isString(data7)){
 if(!pattern45.test(data7)){
-return refuse(validate74, instancePath+path199, 71);
+return refuse(validate74, instancePath+path197, 71);
 }
 else {
 if(isLonger(data7, 4096)){
-return refuse(validate74, instancePath+path199, 34);
+return refuse(validate74, instancePath+path197, 34);
 }
 }
 }
 else {
-return refuse(validate74, instancePath+path199, 1);
+return refuse(validate74, instancePath+path197, 1);
 }
 }
 }
@@ -18395,16 +18353,16 @@ let data8 = data.environmentFile;
 if(true){
 if(isString(data8)){
 if(!pattern45.test(data8)){
-return refuse(validate74, instancePath+path331, 71);
+return refuse(validate74, instancePath+path329, 71);
 }
 else {
 if(isLonger(data8, 4096)){
-return refuse(validate74, instancePath+path331, 34);
+return refuse(validate74, instancePath+path329, 34);
 }
 }
 }
 else {
-return refuse(validate74, instancePath+path331, 1);
+return refuse(validate74, instancePath+path329, 1);
 }
 }
 }
@@ -18413,16 +18371,16 @@ else {
 if(true){
 let data9 = data.timeoutMs;
 if(!(isInteger(data9))){
-return refuse(validate74, instancePath+path67, 3);
+return refuse(validate74, instancePath+path65, 3);
 }
 if(true){
 if(isNumber(data9)){
 if(data9 > 2678400000 || isNaN(data9)){
-return refuse(validate74, instancePath+path67, 184);
+return refuse(validate74, instancePath+path65, 184);
 }
 else {
 if(data9 < 1000 || isNaN(data9)){
-return refuse(validate74, instancePath+path67, 16);
+return refuse(validate74, instancePath+path65, 16);
 }
 }
 }
@@ -18433,11 +18391,11 @@ let data10 = data.mutex;
 if(true){
 if(isString(data10)){
 if(!pattern247.test(data10)){
-return refuse(validate74, instancePath+path332, 182);
+return refuse(validate74, instancePath+path330, 182);
 }
 }
 else {
-return refuse(validate74, instancePath+path332, 1);
+return refuse(validate74, instancePath+path330, 1);
 }
 }
 }
@@ -18446,16 +18404,16 @@ else {
 if(true){
 let data11 = data.mutexWaitMs;
 if(!(isInteger(data11))){
-return refuse(validate74, instancePath+path333, 3);
+return refuse(validate74, instancePath+path331, 3);
 }
 if(true){
 if(isNumber(data11)){
 if(data11 > 2678400000 || isNaN(data11)){
-return refuse(validate74, instancePath+path333, 184);
+return refuse(validate74, instancePath+path331, 184);
 }
 else {
 if(data11 < 0 || isNaN(data11)){
-return refuse(validate74, instancePath+path333, 7);
+return refuse(validate74, instancePath+path331, 7);
 }
 }
 }
@@ -18507,16 +18465,16 @@ let data0 = data.zone;
 if(true){
 if(isString(data0)){
 if(!pattern253.test(data0)){
-return refuse(validate75, instancePath+path334, 185);
+return refuse(validate75, instancePath+path332, 185);
 }
 else {
 if(isLonger(data0, 100)){
-return refuse(validate75, instancePath+path334, 73);
+return refuse(validate75, instancePath+path332, 73);
 }
 }
 }
 else {
-return refuse(validate75, instancePath+path334, 1);
+return refuse(validate75, instancePath+path332, 1);
 }
 }
 }
@@ -18579,16 +18537,16 @@ let data1 = data.dropIn;
 if(true){
 if(isString(data1)){
 if(!pattern255.test(data1)){
-return refuse(validate76, instancePath+path335, 187);
+return refuse(validate76, instancePath+path333, 187);
 }
 else {
 if(isLonger(data1, 200)){
-return refuse(validate76, instancePath+path335, 25);
+return refuse(validate76, instancePath+path333, 25);
 }
 }
 }
 else {
-return refuse(validate76, instancePath+path335, 1);
+return refuse(validate76, instancePath+path333, 1);
 }
 }
 }
@@ -18649,16 +18607,16 @@ let data0 = data.finding;
 if(true){
 if(isString(data0)){
 if(!pattern256.test(data0)){
-return refuse(validate77, instancePath+path336, 188);
+return refuse(validate77, instancePath+path334, 188);
 }
 else {
 if(isLonger(data0, 4096)){
-return refuse(validate77, instancePath+path336, 34);
+return refuse(validate77, instancePath+path334, 34);
 }
 }
 }
 else {
-return refuse(validate77, instancePath+path336, 1);
+return refuse(validate77, instancePath+path334, 1);
 }
 }
 }
@@ -18670,16 +18628,16 @@ let data1 = data.reason;
 if(true){
 if(isString(data1)){
 if(isLonger(data1, 1000)){
-return refuse(validate77, instancePath+path337, 115);
+return refuse(validate77, instancePath+path335, 115);
 }
 else {
 if(data1.length < 1){
-return refuse(validate77, instancePath+path337, 21);
+return refuse(validate77, instancePath+path335, 21);
 }
 }
 }
 else {
-return refuse(validate77, instancePath+path337, 1);
+return refuse(validate77, instancePath+path335, 1);
 }
 }
 }
@@ -18745,16 +18703,16 @@ if(true){
 if(data.uid !== undefined){
 let data1 = data.uid;
 if(!(isInteger(data1))){
-return refuse(validate78, instancePath+path338, 3);
+return refuse(validate78, instancePath+path336, 3);
 }
 if(true){
 if(isNumber(data1)){
 if(data1 > 4294967294 || isNaN(data1)){
-return refuse(validate78, instancePath+path338, 143);
+return refuse(validate78, instancePath+path336, 143);
 }
 else {
 if(data1 < 0 || isNaN(data1)){
-return refuse(validate78, instancePath+path338, 7);
+return refuse(validate78, instancePath+path336, 7);
 }
 }
 }
@@ -18768,16 +18726,16 @@ let data2 = data.group;
 if(true){
 if(isString(data2)){
 if(!pattern147.test(data2)){
-return refuse(validate78, instancePath+path78, 141);
+return refuse(validate78, instancePath+path76, 141);
 }
 else {
 if(isLonger(data2, 32)){
-return refuse(validate78, instancePath+path78, 142);
+return refuse(validate78, instancePath+path76, 142);
 }
 }
 }
 else {
-return refuse(validate78, instancePath+path78, 1);
+return refuse(validate78, instancePath+path76, 1);
 }
 }
 }
@@ -18789,7 +18747,7 @@ let data3 = data.groups;
 if(true){
 if(isArray(data3)){
 if(data3.length > 100){
-return refuse(validate78, instancePath+path339, 37);
+return refuse(validate78, instancePath+path337, 37);
 }
 else {
 const len0 = data3.length;
@@ -18798,16 +18756,16 @@ let data4 = data3[i0];
 if(true){
 if(isString(data4)){
 if(!pattern147.test(data4)){
-return refuse(validate78, instancePath+path340 + i0, 141);
+return refuse(validate78, instancePath+path338 + i0, 141);
 }
 else {
 if(isLonger(data4, 32)){
-return refuse(validate78, instancePath+path340 + i0, 142);
+return refuse(validate78, instancePath+path338 + i0, 142);
 }
 }
 }
 else {
-return refuse(validate78, instancePath+path340 + i0, 1);
+return refuse(validate78, instancePath+path338 + i0, 1);
 }
 }
 if(!true){
@@ -18817,7 +18775,7 @@ break;
 }
 }
 else {
-return refuse(validate78, instancePath+path339, 14);
+return refuse(validate78, instancePath+path337, 14);
 }
 }
 }
@@ -18837,11 +18795,11 @@ let data6 = data.password;
 if(true){
 if(isString(data6)){
 if(isLonger(data6, 2000)){
-return refuse(validate78, instancePath+path75, 189);
+return refuse(validate78, instancePath+path73, 189);
 }
 }
 else {
-return refuse(validate78, instancePath+path75, 1);
+return refuse(validate78, instancePath+path73, 1);
 }
 }
 }
@@ -18861,21 +18819,21 @@ let data8 = data.comment;
 if(true){
 if(isString(data8)){
 if(!pattern260.test(data8)){
-return refuse(validate78, instancePath+path242, 190);
+return refuse(validate78, instancePath+path240, 190);
 }
 else {
 if(isLonger(data8, 200)){
-return refuse(validate78, instancePath+path242, 25);
+return refuse(validate78, instancePath+path240, 25);
 }
 else {
 if(data8.length < 1){
-return refuse(validate78, instancePath+path242, 21);
+return refuse(validate78, instancePath+path240, 21);
 }
 }
 }
 }
 else {
-return refuse(validate78, instancePath+path242, 1);
+return refuse(validate78, instancePath+path240, 1);
 }
 }
 }
@@ -18887,16 +18845,16 @@ let data9 = data.home;
 if(true){
 if(isString(data9)){
 if(!pattern45.test(data9)){
-return refuse(validate78, instancePath+path341, 71);
+return refuse(validate78, instancePath+path339, 71);
 }
 else {
 if(isLonger(data9, 4096)){
-return refuse(validate78, instancePath+path341, 34);
+return refuse(validate78, instancePath+path339, 34);
 }
 }
 }
 else {
-return refuse(validate78, instancePath+path341, 1);
+return refuse(validate78, instancePath+path339, 1);
 }
 }
 }
@@ -18908,16 +18866,16 @@ let data10 = data.shell;
 if(true){
 if(isString(data10)){
 if(!pattern45.test(data10)){
-return refuse(validate78, instancePath+path342, 71);
+return refuse(validate78, instancePath+path340, 71);
 }
 else {
 if(isLonger(data10, 4096)){
-return refuse(validate78, instancePath+path342, 34);
+return refuse(validate78, instancePath+path340, 34);
 }
 }
 }
 else {
-return refuse(validate78, instancePath+path342, 1);
+return refuse(validate78, instancePath+path340, 1);
 }
 }
 }
@@ -18925,7 +18883,7 @@ else {
 }
 if(true){
 if(typeof data.system !== "boolean"){
-return refuse(validate78, instancePath+path263, 28);
+return refuse(validate78, instancePath+path261, 28);
 }
 if(true){
 if(data.createHome !== undefined){
@@ -19015,16 +18973,16 @@ if(true){
 if(data.port !== undefined){
 let data1 = data.port;
 if(!(isInteger(data1))){
-return refuse(validate79, instancePath+path66, 3);
+return refuse(validate79, instancePath+path64, 3);
 }
 if(true){
 if(isNumber(data1)){
 if(data1 > 65535 || isNaN(data1)){
-return refuse(validate79, instancePath+path66, 44);
+return refuse(validate79, instancePath+path64, 44);
 }
 else {
 if(data1 < 1 || isNaN(data1)){
-return refuse(validate79, instancePath+path66, 5);
+return refuse(validate79, instancePath+path64, 5);
 }
 }
 }
@@ -19050,16 +19008,16 @@ let data3 = data.url;
 if(true){
 if(isString(data3)){
 if(!pattern264.test(data3)){
-return refuse(validate79, instancePath+path68, 192);
+return refuse(validate79, instancePath+path66, 192);
 }
 else {
 if(isLonger(data3, 2048)){
-return refuse(validate79, instancePath+path68, 48);
+return refuse(validate79, instancePath+path66, 48);
 }
 }
 }
 else {
-return refuse(validate79, instancePath+path68, 1);
+return refuse(validate79, instancePath+path66, 1);
 }
 }
 }
@@ -19070,27 +19028,27 @@ let data4 = data.status;
 if(true){
 if(isArray(data4)){
 if(data4.length > 20){
-return refuse(validate79, instancePath+path343, 75);
+return refuse(validate79, instancePath+path341, 75);
 }
 else {
 if(data4.length < 1){
-return refuse(validate79, instancePath+path343, 42);
+return refuse(validate79, instancePath+path341, 42);
 }
 else {
 const len0 = data4.length;
 for(let i0=0; i0<len0; i0++){
 let data5 = data4[i0];
 if(!(isInteger(data5))){
-return refuse(validate79, instancePath+path344 + i0, 3);
+return refuse(validate79, instancePath+path342 + i0, 3);
 }
 if(true){
 if(isNumber(data5)){
 if(data5 > 599 || isNaN(data5)){
-return refuse(validate79, instancePath+path344 + i0, 193);
+return refuse(validate79, instancePath+path342 + i0, 193);
 }
 else {
 if(data5 < 100 || isNaN(data5)){
-return refuse(validate79, instancePath+path344 + i0, 46);
+return refuse(validate79, instancePath+path342 + i0, 46);
 }
 }
 }
@@ -19103,7 +19061,7 @@ break;
 }
 }
 else {
-return refuse(validate79, instancePath+path343, 14);
+return refuse(validate79, instancePath+path341, 14);
 }
 }
 if(true){
@@ -19112,11 +19070,11 @@ let data6 = data.command;
 if(true){
 if(isArray(data6)){
 if(data6.length > 256){
-return refuse(validate79, instancePath+path89, 52);
+return refuse(validate79, instancePath+path87, 52);
 }
 else {
 if(data6.length < 1){
-return refuse(validate79, instancePath+path89, 42);
+return refuse(validate79, instancePath+path87, 42);
 }
 else {
 const len1 = data6.length;
@@ -19125,11 +19083,11 @@ let data7 = data6[i1];
 if(true){
 if(isString(data7)){
 if(isLonger(data7, 65536)){
-return refuse(validate79, instancePath+path168 + i1, 27);
+return refuse(validate79, instancePath+path166 + i1, 27);
 }
 }
 else {
-return refuse(validate79, instancePath+path168 + i1, 1);
+return refuse(validate79, instancePath+path166 + i1, 1);
 }
 }
 if(!true){
@@ -19140,7 +19098,7 @@ break;
 }
 }
 else {
-return refuse(validate79, instancePath+path89, 14);
+return refuse(validate79, instancePath+path87, 14);
 }
 }
 }
@@ -19152,16 +19110,16 @@ let data8 = data.path;
 if(true){
 if(isString(data8)){
 if(!pattern45.test(data8)){
-return refuse(validate79, instancePath+path71, 71);
+return refuse(validate79, instancePath+path69, 71);
 }
 else {
 if(isLonger(data8, 4096)){
-return refuse(validate79, instancePath+path71, 34);
+return refuse(validate79, instancePath+path69, 34);
 }
 }
 }
 else {
-return refuse(validate79, instancePath+path71, 1);
+return refuse(validate79, instancePath+path69, 1);
 }
 }
 }
@@ -19170,16 +19128,16 @@ else {
 if(true){
 let data9 = data.timeoutMs;
 if(!(isInteger(data9))){
-return refuse(validate79, instancePath+path67, 3);
+return refuse(validate79, instancePath+path65, 3);
 }
 if(true){
 if(isNumber(data9)){
 if(data9 > 86400000 || isNaN(data9)){
-return refuse(validate79, instancePath+path67, 58);
+return refuse(validate79, instancePath+path65, 58);
 }
 else {
 if(data9 < 1000 || isNaN(data9)){
-return refuse(validate79, instancePath+path67, 16);
+return refuse(validate79, instancePath+path65, 16);
 }
 }
 }
@@ -19187,16 +19145,16 @@ return refuse(validate79, instancePath+path67, 16);
 if(true){
 let data10 = data.everyMs;
 if(!(isInteger(data10))){
-return refuse(validate79, instancePath+path345, 3);
+return refuse(validate79, instancePath+path343, 3);
 }
 if(true){
 if(isNumber(data10)){
 if(data10 > 600000 || isNaN(data10)){
-return refuse(validate79, instancePath+path345, 15);
+return refuse(validate79, instancePath+path343, 15);
 }
 else {
 if(data10 < 100 || isNaN(data10)){
-return refuse(validate79, instancePath+path345, 46);
+return refuse(validate79, instancePath+path343, 46);
 }
 }
 }
@@ -19494,301 +19452,299 @@ const path47 = "/preparation/resources/";
 const path48 = "/preparation/install";
 const path49 = "/preparation/install/writable";
 const path50 = "/preparation/install/writable/";
-const path51 = "/preparation/install/unstarted";
-const path52 = "/preparation/install/unstarted/";
-const path53 = "/preparation/install/units";
-const path54 = "/preparation/install/units/";
-const path55 = "/preparation/install/directories";
-const path56 = "/preparation/install/directories/";
-const path57 = "/preparation/installs";
-const path58 = "/checks";
-const path59 = "/checks/mayStop";
-const path60 = "/checks/mayStop/";
-const path61 = "/checks/noUndo";
-const path62 = "/due";
-const path63 = "/asks";
-const path64 = "/asks/";
-const path65 = "/ask";
-const path66 = "/port";
-const path67 = "/timeoutMs";
-const path68 = "/url";
-const path69 = "/headers";
-const path70 = "/headers/Host";
-const path71 = "/path";
-const path72 = "/as";
-const path73 = "/words";
-const path74 = "/words/";
-const path75 = "/password";
-const path76 = "/argv";
-const path77 = "/argv/";
-const path78 = "/group";
-const path79 = "/reads";
-const path80 = "/ports";
-const path81 = "/ports/";
-const path82 = "/transport";
-const path83 = "/forMs";
-const path84 = "/unit";
-const path85 = "/lines";
-const path86 = "/withinMs";
-const path87 = "/units";
-const path88 = "/units/";
-const path89 = "/command";
-const path90 = "/tty";
-const path91 = "/interactive";
-const path92 = "/interactive/columns";
-const path93 = "/interactive/rows";
-const path94 = "/window";
-const path95 = "/stream";
-const path96 = "/bytes";
-const path97 = "/at";
-const path98 = "/last";
-const path99 = "/size";
-const path100 = "/size/columns";
-const path101 = "/size/rows";
-const path102 = "/worker";
-const path103 = "/start";
-const path104 = "/of";
-const path105 = "/certificate";
-const path106 = "/admitted";
-const path107 = "/signature";
-const path108 = "/schema";
-const path109 = "/formerly";
-const path110 = "/formerly/";
-const path111 = "/undo";
-const path112 = "/resources";
-const path113 = "/resources/";
-const path114 = "/kind";
-const path115 = "/key";
-const path116 = "/params";
-const path117 = "/remove";
-const path118 = "/parallel";
-const path119 = "/onlyIf";
-const path120 = "/onlyIf/";
-const path121 = "/guardWrites";
-const path122 = "/pack";
-const path123 = "/paths";
-const path124 = "/paths/files";
-const path125 = "/paths/files/";
-const path126 = "/paths/trees";
-const path127 = "/paths/trees/";
-const path128 = "/paths/edits";
-const path129 = "/paths/edits/";
-const path130 = "/paths/data";
-const path131 = "/paths/data/";
-const path132 = "/paths/needs";
-const path133 = "/paths/needs/";
-const path134 = "/paths/clears";
-const path135 = "/paths/clears/";
-const path136 = "/source";
-const path137 = "/source/file";
-const path138 = "/source/line";
-const path139 = "/source/column";
-const path140 = "/elsewhere";
-const path141 = "/elsewhere/";
-const path142 = "/prepares";
-const path143 = "/secrets";
-const path144 = "/secrets/";
-const path145 = "/uris";
-const path146 = "/uris/";
-const path147 = "/suites";
-const path148 = "/suites/";
-const path149 = "/components";
-const path150 = "/components/";
-const path151 = "/types";
-const path152 = "/types/";
-const path153 = "/architectures";
-const path154 = "/architectures/";
-const path155 = "/keyFile";
-const path156 = "/trusted";
-const path157 = "/sha256";
-const path158 = "/headers/";
-const path159 = "/format";
-const path160 = "/mode";
-const path161 = "/strip";
-const path162 = "/keep";
-const path163 = "/previous";
-const path164 = "/previous/";
-const path165 = "/owner";
-const path166 = "/maxBytes";
-const path167 = "/maxEntries";
-const path168 = "/command/";
-const path169 = "/fact";
-const path170 = "/equals";
-const path171 = "/atLeast";
-const path172 = "/contains";
-const path173 = "/warning";
-const path174 = "/hint";
-const path175 = "/user";
-const path176 = "/options";
-const path177 = "/exclusive/except";
-const path178 = "/exclusive/except/";
-const path179 = "/keyPath";
-const path180 = "/pair";
-const path181 = "/pair/certificate";
-const path182 = "/pair/key";
-const path183 = "/authority";
-const path184 = "/authority/certificate";
-const path185 = "/authority/key";
-const path186 = "/from";
-const path187 = "/names";
-const path188 = "/names/";
-const path189 = "/usages";
-const path190 = "/usages/";
-const path191 = "/keyType";
-const path192 = "/days";
-const path193 = "/renewDays";
-const path194 = "/keyMode";
-const path195 = "/unless";
-const path196 = "/unless/";
-const path197 = "/runOn/";
-const path198 = "/creates";
-const path199 = "/directory";
-const path200 = "/environment";
-const path201 = "/environment/";
-const path202 = "/mayStop";
-const path203 = "/mayStop/";
-const path204 = "/onInterrupted";
-const path205 = "/image";
-const path206 = "/archive";
-const path207 = "/archive/sha256";
-const path208 = "/archive/id";
-const path209 = "/engine";
-const path210 = "/volumes";
-const path211 = "/volumes/";
-const path212 = "/network";
-const path213 = "/options/";
-const path214 = "/after";
-const path215 = "/after/";
-const path216 = "/stopSeconds";
-const path217 = "/schedule";
-const path218 = "/urls";
-const path219 = "/urls/";
-const path220 = "/metalink";
-const path221 = "/mirrorlist";
-const path222 = "/priority";
-const path223 = "/values";
-const path224 = "/values/";
-const path225 = "/ttl";
-const path226 = "/server";
-const path227 = "/except";
-const path228 = "/except/";
-const path229 = "/encoding";
-const path230 = "/seed";
-const path231 = "/keys";
-const path232 = "/keys/";
-const path233 = "/absentKeys";
-const path234 = "/absentKeys/";
-const path235 = "/lines/";
-const path236 = "/line";
-const path237 = "/match";
-const path238 = "/before";
-const path239 = "/blocks";
-const path240 = "/blocks/";
-const path241 = "/marks";
-const path242 = "/comment";
-const path243 = "/validate";
-const path244 = "/validate/";
-const path245 = "/device";
-const path246 = "/label";
-const path247 = "/ingress";
-const path248 = "/ingress/";
-const path249 = "/protocol";
-const path250 = "/peers";
-const path251 = "/peers/";
-const path252 = "/action";
-const path253 = "/egress";
-const path254 = "/egress/";
-const path255 = "/ingressPolicy";
-const path256 = "/publishedPorts";
-const path257 = "/egressPolicy";
-const path258 = "/undoAfterMs";
-const path259 = "/repository";
-const path260 = "/ref";
-const path261 = "/depth";
-const path262 = "/gid";
-const path263 = "/system";
-const path264 = "/apply";
-const path265 = "/apply/";
-const path266 = "/address";
-const path267 = "/address/";
-const path268 = "/aliases";
-const path269 = "/aliases/";
-const path270 = "/enabled";
-const path271 = "/defrag";
-const path272 = "/domain";
-const path273 = "/soft";
-const path274 = "/soft/";
-const path275 = "/hard";
-const path276 = "/hard/";
-const path277 = "/target";
-const path278 = "/expected";
-const path279 = "/expected/";
-const path280 = "/waitingFor";
-const path281 = "/charset";
-const path282 = "/paths/";
-const path283 = "/every";
-const path284 = "/create";
-const path285 = "/create/mode";
-const path286 = "/create/owner";
-const path287 = "/create/group";
-const path288 = "/runAs";
-const path289 = "/runAs/user";
-const path290 = "/runAs/group";
-const path291 = "/afterwards";
-const path292 = "/afterwards/";
-const path293 = "/characterSet";
-const path294 = "/collation";
-const path295 = "/server/host";
-const path296 = "/server/port";
-const path297 = "/server/optionFile";
-const path298 = "/database";
-const path299 = "/table";
-const path300 = "/privileges";
-const path301 = "/privileges/";
-const path302 = "/socket";
-const path303 = "/replaces";
-const path304 = "/replaces/";
-const path305 = "/only";
-const path306 = "/packages/";
-const path307 = "/locale";
-const path308 = "/server/user";
-const path309 = "/server/passwordFile";
-const path310 = "/server/sslMode";
-const path311 = "/server/authority";
-const path312 = "/server/service";
-const path313 = "/privilege";
-const path314 = "/on";
-const path315 = "/role";
-const path316 = "/requirements";
-const path317 = "/python";
-const path318 = "/when";
-const path319 = "/quietWithinMs";
-const path320 = "/restartOn/";
-const path321 = "/reloadOn/";
-const path322 = "/reloadCommand";
-const path323 = "/reloadCommand/";
-const path324 = "/restart";
-const path325 = "/undoFailedRestart";
-const path326 = "/undoFailedRestart/unlessChanged";
-const path327 = "/undoFailedRestart/unlessChanged/";
-const path328 = "/sizeMiB";
-const path329 = "/value";
-const path330 = "/calendar";
-const path331 = "/environmentFile";
-const path332 = "/mutex";
-const path333 = "/mutexWaitMs";
-const path334 = "/zone";
-const path335 = "/dropIn";
-const path336 = "/finding";
-const path337 = "/reason";
-const path338 = "/uid";
-const path339 = "/groups";
-const path340 = "/groups/";
-const path341 = "/home";
-const path342 = "/shell";
-const path343 = "/status";
-const path344 = "/status/";
-const path345 = "/everyMs";
+const path51 = "/preparation/install/units";
+const path52 = "/preparation/install/units/";
+const path53 = "/preparation/install/directories";
+const path54 = "/preparation/install/directories/";
+const path55 = "/preparation/installs";
+const path56 = "/checks";
+const path57 = "/checks/mayStop";
+const path58 = "/checks/mayStop/";
+const path59 = "/checks/noUndo";
+const path60 = "/due";
+const path61 = "/asks";
+const path62 = "/asks/";
+const path63 = "/ask";
+const path64 = "/port";
+const path65 = "/timeoutMs";
+const path66 = "/url";
+const path67 = "/headers";
+const path68 = "/headers/Host";
+const path69 = "/path";
+const path70 = "/as";
+const path71 = "/words";
+const path72 = "/words/";
+const path73 = "/password";
+const path74 = "/argv";
+const path75 = "/argv/";
+const path76 = "/group";
+const path77 = "/reads";
+const path78 = "/ports";
+const path79 = "/ports/";
+const path80 = "/transport";
+const path81 = "/forMs";
+const path82 = "/unit";
+const path83 = "/lines";
+const path84 = "/withinMs";
+const path85 = "/units";
+const path86 = "/units/";
+const path87 = "/command";
+const path88 = "/tty";
+const path89 = "/interactive";
+const path90 = "/interactive/columns";
+const path91 = "/interactive/rows";
+const path92 = "/window";
+const path93 = "/stream";
+const path94 = "/bytes";
+const path95 = "/at";
+const path96 = "/last";
+const path97 = "/size";
+const path98 = "/size/columns";
+const path99 = "/size/rows";
+const path100 = "/worker";
+const path101 = "/start";
+const path102 = "/of";
+const path103 = "/certificate";
+const path104 = "/admitted";
+const path105 = "/signature";
+const path106 = "/schema";
+const path107 = "/formerly";
+const path108 = "/formerly/";
+const path109 = "/undo";
+const path110 = "/resources";
+const path111 = "/resources/";
+const path112 = "/kind";
+const path113 = "/key";
+const path114 = "/params";
+const path115 = "/remove";
+const path116 = "/parallel";
+const path117 = "/onlyIf";
+const path118 = "/onlyIf/";
+const path119 = "/guardWrites";
+const path120 = "/pack";
+const path121 = "/paths";
+const path122 = "/paths/files";
+const path123 = "/paths/files/";
+const path124 = "/paths/trees";
+const path125 = "/paths/trees/";
+const path126 = "/paths/edits";
+const path127 = "/paths/edits/";
+const path128 = "/paths/data";
+const path129 = "/paths/data/";
+const path130 = "/paths/needs";
+const path131 = "/paths/needs/";
+const path132 = "/paths/clears";
+const path133 = "/paths/clears/";
+const path134 = "/source";
+const path135 = "/source/file";
+const path136 = "/source/line";
+const path137 = "/source/column";
+const path138 = "/elsewhere";
+const path139 = "/elsewhere/";
+const path140 = "/prepares";
+const path141 = "/secrets";
+const path142 = "/secrets/";
+const path143 = "/uris";
+const path144 = "/uris/";
+const path145 = "/suites";
+const path146 = "/suites/";
+const path147 = "/components";
+const path148 = "/components/";
+const path149 = "/types";
+const path150 = "/types/";
+const path151 = "/architectures";
+const path152 = "/architectures/";
+const path153 = "/keyFile";
+const path154 = "/trusted";
+const path155 = "/sha256";
+const path156 = "/headers/";
+const path157 = "/format";
+const path158 = "/mode";
+const path159 = "/strip";
+const path160 = "/keep";
+const path161 = "/previous";
+const path162 = "/previous/";
+const path163 = "/owner";
+const path164 = "/maxBytes";
+const path165 = "/maxEntries";
+const path166 = "/command/";
+const path167 = "/fact";
+const path168 = "/equals";
+const path169 = "/atLeast";
+const path170 = "/contains";
+const path171 = "/warning";
+const path172 = "/hint";
+const path173 = "/user";
+const path174 = "/options";
+const path175 = "/exclusive/except";
+const path176 = "/exclusive/except/";
+const path177 = "/keyPath";
+const path178 = "/pair";
+const path179 = "/pair/certificate";
+const path180 = "/pair/key";
+const path181 = "/authority";
+const path182 = "/authority/certificate";
+const path183 = "/authority/key";
+const path184 = "/from";
+const path185 = "/names";
+const path186 = "/names/";
+const path187 = "/usages";
+const path188 = "/usages/";
+const path189 = "/keyType";
+const path190 = "/days";
+const path191 = "/renewDays";
+const path192 = "/keyMode";
+const path193 = "/unless";
+const path194 = "/unless/";
+const path195 = "/runOn/";
+const path196 = "/creates";
+const path197 = "/directory";
+const path198 = "/environment";
+const path199 = "/environment/";
+const path200 = "/mayStop";
+const path201 = "/mayStop/";
+const path202 = "/onInterrupted";
+const path203 = "/image";
+const path204 = "/archive";
+const path205 = "/archive/sha256";
+const path206 = "/archive/id";
+const path207 = "/engine";
+const path208 = "/volumes";
+const path209 = "/volumes/";
+const path210 = "/network";
+const path211 = "/options/";
+const path212 = "/after";
+const path213 = "/after/";
+const path214 = "/stopSeconds";
+const path215 = "/schedule";
+const path216 = "/urls";
+const path217 = "/urls/";
+const path218 = "/metalink";
+const path219 = "/mirrorlist";
+const path220 = "/priority";
+const path221 = "/values";
+const path222 = "/values/";
+const path223 = "/ttl";
+const path224 = "/server";
+const path225 = "/except";
+const path226 = "/except/";
+const path227 = "/encoding";
+const path228 = "/seed";
+const path229 = "/keys";
+const path230 = "/keys/";
+const path231 = "/absentKeys";
+const path232 = "/absentKeys/";
+const path233 = "/lines/";
+const path234 = "/line";
+const path235 = "/match";
+const path236 = "/before";
+const path237 = "/blocks";
+const path238 = "/blocks/";
+const path239 = "/marks";
+const path240 = "/comment";
+const path241 = "/validate";
+const path242 = "/validate/";
+const path243 = "/device";
+const path244 = "/label";
+const path245 = "/ingress";
+const path246 = "/ingress/";
+const path247 = "/protocol";
+const path248 = "/peers";
+const path249 = "/peers/";
+const path250 = "/action";
+const path251 = "/egress";
+const path252 = "/egress/";
+const path253 = "/ingressPolicy";
+const path254 = "/publishedPorts";
+const path255 = "/egressPolicy";
+const path256 = "/undoAfterMs";
+const path257 = "/repository";
+const path258 = "/ref";
+const path259 = "/depth";
+const path260 = "/gid";
+const path261 = "/system";
+const path262 = "/apply";
+const path263 = "/apply/";
+const path264 = "/address";
+const path265 = "/address/";
+const path266 = "/aliases";
+const path267 = "/aliases/";
+const path268 = "/enabled";
+const path269 = "/defrag";
+const path270 = "/domain";
+const path271 = "/soft";
+const path272 = "/soft/";
+const path273 = "/hard";
+const path274 = "/hard/";
+const path275 = "/target";
+const path276 = "/expected";
+const path277 = "/expected/";
+const path278 = "/waitingFor";
+const path279 = "/charset";
+const path280 = "/paths/";
+const path281 = "/every";
+const path282 = "/create";
+const path283 = "/create/mode";
+const path284 = "/create/owner";
+const path285 = "/create/group";
+const path286 = "/runAs";
+const path287 = "/runAs/user";
+const path288 = "/runAs/group";
+const path289 = "/afterwards";
+const path290 = "/afterwards/";
+const path291 = "/characterSet";
+const path292 = "/collation";
+const path293 = "/server/host";
+const path294 = "/server/port";
+const path295 = "/server/optionFile";
+const path296 = "/database";
+const path297 = "/table";
+const path298 = "/privileges";
+const path299 = "/privileges/";
+const path300 = "/socket";
+const path301 = "/replaces";
+const path302 = "/replaces/";
+const path303 = "/only";
+const path304 = "/packages/";
+const path305 = "/locale";
+const path306 = "/server/user";
+const path307 = "/server/passwordFile";
+const path308 = "/server/sslMode";
+const path309 = "/server/authority";
+const path310 = "/server/service";
+const path311 = "/privilege";
+const path312 = "/on";
+const path313 = "/role";
+const path314 = "/requirements";
+const path315 = "/python";
+const path316 = "/when";
+const path317 = "/quietWithinMs";
+const path318 = "/restartOn/";
+const path319 = "/reloadOn/";
+const path320 = "/reloadCommand";
+const path321 = "/reloadCommand/";
+const path322 = "/restart";
+const path323 = "/undoFailedRestart";
+const path324 = "/undoFailedRestart/unlessChanged";
+const path325 = "/undoFailedRestart/unlessChanged/";
+const path326 = "/sizeMiB";
+const path327 = "/value";
+const path328 = "/calendar";
+const path329 = "/environmentFile";
+const path330 = "/mutex";
+const path331 = "/mutexWaitMs";
+const path332 = "/zone";
+const path333 = "/dropIn";
+const path334 = "/finding";
+const path335 = "/reason";
+const path336 = "/uid";
+const path337 = "/groups";
+const path338 = "/groups/";
+const path339 = "/home";
+const path340 = "/shell";
+const path341 = "/status";
+const path342 = "/status/";
+const path343 = "/everyMs";
 
 export const messageTypes = ["welcome","acknowledge","catalog","plan","apply","cancel","question","command","outputRead","type","resize","hangUp","exchange","gather","outputHeld","certificate","packs","addresses","restart","goAway"];
 export const params = { absent: params_absent, alternatives: params_alternatives, aptRepository: params_aptRepository, artifact: params_artifact, assert: params_assert, authorizedKey: params_authorizedKey, certificate: params_certificate, command: params_command, compose: params_compose, container: params_container, cron: params_cron, directory: params_directory, dnfModule: params_dnfModule, dnfRepository: params_dnfRepository, dnsRecord: params_dnsRecord, exclusive: params_exclusive, file: params_file, filesystem: params_filesystem, firewall: params_firewall, git: params_git, group: params_group, guardedFile: params_guardedFile, hostname: params_hostname, hostsEntry: params_hostsEntry, hugepages: params_hugepages, kernelModule: params_kernelModule, limits: params_limits, link: params_link, liveSettings: params_liveSettings, locale: params_locale, logRotate: params_logRotate, mount: params_mount, mysqlDatabase: params_mysqlDatabase, mysqlGrant: params_mysqlGrant, mysqlUser: params_mysqlUser, package: params_package, packageUpdates: params_packageUpdates, postgresDatabase: params_postgresDatabase, postgresExtension: params_postgresExtension, postgresGrant: params_postgresGrant, postgresUser: params_postgresUser, pythonEnv: params_pythonEnv, reboot: params_reboot, selinuxBoolean: params_selinuxBoolean, selinuxFileContext: params_selinuxFileContext, selinuxPort: params_selinuxPort, service: params_service, sudoers: params_sudoers, swap: params_swap, sysctl: params_sysctl, timer: params_timer, timezone: params_timezone, unit: params_unit, unmanaged: params_unmanaged, user: params_user, wait: params_wait };
