@@ -90,7 +90,8 @@ function decideCluster(params: Params, { peers, record }: View, answers: Observe
     ...bindWarnings(peers, answers),
     ...keptLimitWarnings(decision.maxMemory),
   ];
-  return Object.assign({}, decision, ...parts, warnings.length > 0 && { warnings });
+  // New replicas need only the primary, which goes first.
+  return Object.assign({ startsTogether: true }, decision, ...parts, warnings.length > 0 && { warnings });
 }
 
 function resources({
