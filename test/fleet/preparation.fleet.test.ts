@@ -134,12 +134,12 @@ longTest('installs nothing during a freeze, or outside --limit', async () => {
 longTest('installs behind a canary only if the role is new and the host runs nothing else', async () => {
   expect(await installedEarly(2, ...apply('held=canary'))).toEqual(['lib=1 tool=1', 'lib=1']);
   // The package is in apt's cache by now.
-  await sh('b', 'systemctl stop mirror');
+  await onBoth('systemctl stop mirror');
   expect(await installedEarly(2, ...apply('held=canary'))).toEqual(['lib=1 tool=1', 'lib=1 tool=1']);
   await applyWithDatabase(...apply('hosts=a'));
   await sh('a', 'apt-get remove -qq tool');
   expect(await installedEarly(2, ...apply('held=canary'))).toEqual(['lib=1', 'lib=1']);
-  await sh('b', 'systemctl start mirror');
+  await onBoth('systemctl start mirror');
   await applyWithDatabase(...apply('packages='));
 });
 

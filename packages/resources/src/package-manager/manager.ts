@@ -12,6 +12,8 @@ export interface InstalledPackage {
   readonly damaged: boolean;
   /** It is selected for removal. */
   readonly deselected: boolean;
+  /** Its first installation, as opposed to an upgrade, is unfinished. */
+  readonly isFirstInstall?: true;
 }
 
 /** The host's package database. */

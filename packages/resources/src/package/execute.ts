@@ -59,6 +59,13 @@ async function saveForRollback(host: Host, operation: Operation, all: readonly P
     if (name !== undefined) await host.packageScope.saveForRollback(name, own);
 }
 
+/** Completing the first installation of a package with `start: false` must not start its services either. */
+async function hostFor(host: Host, { members }: Operation): Promise<Host> {
+  const inventory = await packageManagerOf(host).inventory();
+  const quiet = members.some(({ name, start }) => !start && inventory.find(name)[0]?.isFirstInstall);
+  return quiet ? { ...host, packageScope: { declared: [], ...host.packageScope, quiet } } : host;
+}
+
 /** Runs operations in order. Each is simulated first, and stops without any change if it breaks a rule. */
 export async function execute(host: Host, operations: readonly Operation[]): Promise<void> {
   const manager = packageManagerOf(host);
@@ -66,13 +73,17 @@ export async function execute(host: Host, operations: readonly Operation[]): Pro
     const what = failurePrefix(operation);
     const installs = operation.members.filter(({ name }) => !operation.request.remove.includes(name));
     await checkMinimumVersions(manager, what, installs);
-    const { steps, displaced, rules } = await commitWithRefresh(host, what, async (current) => {
-      const resolved = await resolve((request) => manager.simulate(what, request), operation, current);
-      const { refusal, culprit } = resolved;
-      if (refusal !== undefined) throw refusalError(what, refusal, culprit === undefined ? 'all' : [culprit]);
-      await saveForRollback(host, operation, resolved.steps, current.inventory);
-      return resolved;
-    });
+    const { steps, displaced, rules } = await commitWithRefresh(
+      await hostFor(host, operation),
+      what,
+      async (current) => {
+        const resolved = await resolve((request) => manager.simulate(what, request), operation, current);
+        const { refusal, culprit } = resolved;
+        if (refusal !== undefined) throw refusalError(what, refusal, culprit === undefined ? 'all' : [culprit]);
+        await saveForRollback(host, operation, resolved.steps, current.inventory);
+        return resolved;
+      },
+    );
     const byMember = stepsByMember(operation, [...steps, ...displaced], rules.inventory);
     for (const { name } of operation.members) host.packageScope?.record?.('package', name, byMember.get(name) ?? []);
     await saveForRollback(host, operation, displaced, rules.inventory);

@@ -19,7 +19,6 @@ export interface ScopedCatalog {
 /** Options that only an apply provides. */
 export interface ScopeOptions {
   readonly isStaging?: boolean;
-  readonly quiet?: boolean;
   /** Shared by the run's catalogs on this host. */
   readonly lists?: { refreshed: boolean } | undefined;
   /** Durably records the steps that are about to run for a resource. */
@@ -76,7 +75,7 @@ function undoneSteps(packages: readonly BoundResource[]): PackageScope['undone']
 export function withPackageScope(
   work: { readonly resources: readonly BoundResource[]; readonly host: Host },
   rules: PackageRules = { declared: [] },
-  { isStaging = false, quiet = false, lists = { refreshed: false }, saveSteps }: ScopeOptions = {},
+  { isStaging = false, lists = { refreshed: false }, saveSteps }: ScopeOptions = {},
 ): ScopedCatalog {
   let planned = rules.planned && new Set(rules.planned);
   // The controller cannot tell that a command uses apt unless the plan has a transaction after it.
@@ -99,7 +98,6 @@ export function withPackageScope(
       const bound = packages.find(({ resource }) => resource.key === key);
       if (bound !== undefined) await saveSteps?.(bound, steps);
     },
-    quiet,
     lists,
     record: (kind, key, steps) => void results.set(`${kind}:${key}`, steps),
   };

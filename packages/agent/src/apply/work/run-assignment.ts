@@ -1,5 +1,5 @@
 import { existsSync } from 'node:fs';
-import type { Catalog, ReportOf, RunId } from '@rolecall/protocol';
+import type { ReportOf, RunId } from '@rolecall/protocol';
 import { appliesResources, partsOfAssignment } from '@rolecall/protocol/id-parts';
 import { BLOCKS, unblockUnits } from '@rolecall/resources/blocked-units';
 import type { InstanceHistory, Leftover } from '../../state/ledger/instance-history.ts';
@@ -50,7 +50,6 @@ export async function runAssignment(
   const unscoped = { resources: checked, host: hostFor({ id: assignment, hide, onOutput }) };
   const { resources, host, withResult } = withPackageScope(unscoped, work.message.packages, {
     isStaging: catalog.prepares !== undefined,
-    quiet: stage === 'prepare' && resumesQuietInstall(work, catalog),
     lists: parts.packageLists?.of(run),
     saveSteps: (resource, steps) => saveSteps(resource, steps, work, catalog.undo, parts),
   });
@@ -86,10 +85,6 @@ export async function runAssignment(
     ? { ...ended, output: await lastOutput(workId(assignment, resources.length - 1), parts) }
     : ended;
 }
-
-/** Completing an interrupted installation would otherwise start the services of its packages. */
-const resumesQuietInstall = ({ writing }: ActiveWork, { resources }: Catalog): boolean =>
-  writing.length > 0 && writing.every(({ change }) => resources[change.index]?.params.start === false);
 
 /** Returns the tail of the stdout of a job's last command, from which the job's value is derived. */
 async function lastOutput(work: string, { commands }: WorkDeps): Promise<string> {

@@ -11,6 +11,8 @@ export interface PackageEntry {
   readonly provides?: string;
   /** Set if dpkg requires a reinstallation (`reinstreq`). */
   readonly needsReinstall?: true;
+  /** Set during an upgrade: dpkg has configured an earlier version. */
+  readonly wasConfigured?: true;
 }
 
 /** Path of the dpkg database. */
@@ -23,7 +25,7 @@ const NEWLINE = 10;
  * file in memory.
  */
 function entryOf(bytes: Buffer, start: number, end: number): PackageEntry | undefined {
-  const fields = { Package: '', Status: '', Architecture: '', Version: '', Provides: '' };
+  const fields = { Package: '', Status: '', Architecture: '', Version: '', Provides: '', 'Config-Version': '' };
   for (let from = start; from < end; ) {
     const newline = bytes.indexOf(NEWLINE, from);
     const stop = newline === -1 || newline > end ? end : newline;
@@ -34,11 +36,15 @@ function entryOf(bytes: Buffer, start: number, end: number): PackageEntry | unde
   const [want, flag, status] = fields.Status.split(' ');
   if (fields.Package === '' || want === undefined || status === undefined) return undefined;
   const entry = { name: fields.Package, architecture: fields.Architecture, version: fields.Version, want, status };
-  const complete = fields.Provides === '' ? entry : { ...entry, provides: fields.Provides };
-  return flag === 'reinstreq' ? { ...complete, needsReinstall: true } : complete;
+  return {
+    ...entry,
+    ...(fields.Provides !== '' && { provides: fields.Provides }),
+    ...(flag === 'reinstreq' && { needsReinstall: true }),
+    ...(fields['Config-Version'] !== '' && { wasConfigured: true }),
+  };
 }
 
-const FIELDS = ['Package', 'Status', 'Architecture', 'Version', 'Provides'] as const;
+const FIELDS = ['Package', 'Status', 'Architecture', 'Version', 'Provides', 'Config-Version'] as const;
 const COLON = 58;
 
 /** Returns true if the line at `from` starts with this field name. */

@@ -23,13 +23,14 @@ export async function readInventory(host: Host): Promise<Inventory> {
   const installedAmong = (entries: readonly PackageEntry[]): readonly InstalledPackage[] =>
     entries
       .filter(({ status }) => !GONE.has(status))
-      .map(({ name, architecture, version, status, want, needsReinstall = false }) => ({
+      .map(({ name, architecture, version, status, want, needsReinstall = false, wasConfigured }) => ({
         name: nameOf(name, native && architecture),
         version,
         status,
         hold: want === 'hold',
         damaged: needsReinstall || status === 'half-installed',
         deselected: want === 'deinstall' || want === 'purge',
+        ...(UNFINISHED.has(status) && !wasConfigured && { isFirstInstall: true }),
       }));
   const entries = (): readonly PackageEntry[] => [...packages.values()].flat();
   return {
