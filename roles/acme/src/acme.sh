@@ -17,6 +17,9 @@ umask 077
 METRICS=/var/lib/prometheus/node-exporter
 TLS="cert=$directory/peer.crt,key=$directory/peer.key,cafile=$directory/peer-ca.crt,commonname=$peer_name"
 
+# OpenSSL 3.0 spends a tenth of a second on loading the system's authorities, which no command here needs.
+openssl() { SSL_CERT_FILE=/dev/null command openssl "$@"; }
+
 pem_of() { echo "$directory/${1%%=*}.pem"; }
 header_of() { echo "# certificate $1 from $server"; }
 seconds_of() { date +%s -d "$(openssl x509 -noout "$1" -in "$2" | cut -d= -f2)"; }

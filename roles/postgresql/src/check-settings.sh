@@ -41,6 +41,8 @@ check_huge_pages() {
 # Starts an empty server with this configuration. The real one would fail only after it has been stopped.
 validate() {
   local options
+  # A cluster that has never started has nothing to lose, and its first start reports the same errors.
+  [ -e "$data/postmaster.opts" ] || return 0
   scratch=$(mktemp -d)
   trap 'rm -rf "$scratch"' EXIT
   chown postgres "$scratch"

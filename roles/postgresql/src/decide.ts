@@ -19,6 +19,8 @@ export interface Decision extends Cluster {
   readonly mayBeEmpty: boolean;
   /** The apply creates the use's first cluster, so there is no data yet. */
   readonly isNew: boolean;
+  /** Whether the host already has createcluster.conf. */
+  readonly hasDefaults: boolean;
   /** A restore was interrupted or failed, so the data directory must not be started as it is. */
   readonly isHalfRestored: boolean;
   /** The cluster that has the data, if the site asks for a later major version. */
@@ -122,6 +124,7 @@ export function decide(situation: Situation, answer: Answered<Found> | undefined
     isUnconfigured: existing !== configured,
     isReplaced: existing === undefined && params.replace.includes(host.name),
     mayBeEmpty,
+    hasDefaults: linesOf(found, 'createcluster').length > 0,
     isNew: existing === undefined && appliedOn.length === 0,
     isHalfRestored: has('restoring'),
     warnings: [

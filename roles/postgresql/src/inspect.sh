@@ -3,6 +3,7 @@
 # Prints this host's PostgreSQL clusters, one fact per line. It does not connect to them.
 set -u
 apt-cache depends postgresql 2>/dev/null | sed -n 's/^ *Depends: <\?postgresql-\([0-9]*\)>\?$/default \1/p'
+if [ -e /etc/postgresql-common/createcluster.conf ]; then echo createcluster; fi
 if pgrep -x patroni >/dev/null; then echo 'foreign Patroni manages it'; fi
 
 # usage: describe_data VERSION NAME DATA

@@ -25,7 +25,7 @@ function debian({ params, decided, backups }: Server): Layout {
     config: configOf(decided),
     unit,
     program: PROGRAM_TEXT,
-    packages: packageResources(decided.version, hasBackups({ params, backups })),
+    packages: packageResources(decided.version, hasBackups({ params, backups }), decided.hasDefaults),
     setup: [],
     services: (options) => [
       service('postgresql', { enabled: true, remove: 'keep' }),

@@ -26,6 +26,7 @@ function asServer({ version, settings, restoring }: Params): Pick<Server, 'param
       isReplaced: false,
       mayBeEmpty: true,
       isNew: false,
+      hasDefaults: true,
       isHalfRestored: false,
       upgradeFrom: null,
       warnings: [],
