@@ -98,7 +98,10 @@ describe('the redis example on three hosts', () => {
       'directory:/usr/local/lib/rolecall/node',
       'command:install Node for host programs',
     ]);
-    expect(ran.sort()).toEqual(planned.sort());
+    // A role's `stage` is applied first, wherever its resources are declared.
+    const sorted = (instances: typeof ran) =>
+      instances.map(([id, changes]) => [id, [...(changes ?? [])].sort()]).sort();
+    expect(sorted(ran)).toEqual(sorted(planned));
   });
 
   test('a second apply finds every instance ok and writes nothing on any host', async () => {
