@@ -39,6 +39,6 @@ export function firstStarts(run: RunState, key: 'startsTogether' | 'startsWithou
     !member.formed &&
     plannedServicesOf(member).length > 0 &&
     run.instances.onHost(member.host).every((other) => other.job !== null || isFirstStart(other));
-  const declaring = coversSite(run) ? run.decided.filter(({ decided }) => decided[key]) : [];
+  const declaring = run.decided.filter(({ decided }) => decided[key] && coversSite(run));
   return new Set(declaring.map(({ use }) => use).filter((use) => run.instances.ofUse(use).every(isOnNewHost)));
 }

@@ -110,9 +110,8 @@ export const PLAN_WARNINGS = {
     hint: 'roll back the whole site to an earlier version',
   },
   prepared_not_applied: {
-    meaning:
-      "Packages were installed ahead of a role's turn, but the run ended before the role was set up. Unless they have `start: false`, their services may be running.",
-    hint: 'their services may be running: apply again to set them up, or roll back',
+    meaning: "Packages were installed ahead of a role's turn, but the run ended before the role was set up.",
+    hint: 'apply again, or roll back. Until then, the services of packages with `start: false` cannot start, and the others may be running',
   },
   restarts_everywhere: {
     meaning: 'A role that is not a cluster and has no batches stops a service on all of its hosts at the same time.',
