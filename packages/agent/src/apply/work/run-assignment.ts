@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import type { ReportOf, RunId } from '@rolecall/protocol';
-import { appliesResources, partsOfAssignment } from '@rolecall/protocol/id-parts';
+import { partsOfAssignment } from '@rolecall/protocol/id-parts';
 import { BLOCKS, unblockUnits } from '@rolecall/resources/blocked-units';
 import type { InstanceHistory, Leftover } from '../../state/ledger/instance-history.ts';
 import { activeOf } from '../../state/snapshot.ts';
@@ -27,7 +27,7 @@ export type Counts = ReportOf<'finished'>['counts'];
 /** The result of an assignment. `stopped` means that the agent is shutting down and the next one will resume it. */
 export type Ended = Omit<ReportOf<'finished'>, 'report' | 'assignment'> | 'stopped';
 
-/** Runs an assignment to completion, resuming from its recorded progress. `restrict` limits what it may write. */
+/** Runs an assignment to completion, resuming from its recorded progress. `restrict` can refuse writes. */
 export async function runAssignment(
   work: ActiveWork,
   given: WorkDeps,
@@ -53,7 +53,7 @@ export async function runAssignment(
     lists: parts.packageLists?.of(run),
     saveSteps: (resource, steps) => saveSteps(resource, steps, work, catalog.undo, parts),
   });
-  if (appliesResources(stage) && existsSync(BLOCKS))
+  if ((isWhole || stage === 'stage') && existsSync(BLOCKS))
     await withOwnCommands(assignment, hide, parts, (own) =>
       unblockUnits(own, isWhole ? catalog.instance : undefined, catalog.resources),
     );

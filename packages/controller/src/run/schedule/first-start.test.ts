@@ -1,4 +1,6 @@
 import type { InstanceId, JobNode, RunEvent } from '@rolecall/protocol';
+import type { PreparedInstance } from '../../plan/index.ts';
+import { unfinishedInstances } from '../state/resume.ts';
 import { fold, graph, node, planned, RUN } from '../testing/simulation.ts';
 import { EMPTY_ENVIRONMENT } from './environment.ts';
 import { nextMoves } from './next.ts';
@@ -75,6 +77,13 @@ describe('with `startsWithout`', () => {
     expect(movesOf(events)).toEqual(['app@a assign']);
     expect(movesOf([...events, ended('app@a')])).toEqual(['dns@c assign']);
     expect(movesOf([...events, ended('app@a', 'failed')])).toEqual(['dns@c end']);
+  });
+
+  test('a resumed run includes it again, so that they keep waiting', () => {
+    const failed = fold([CREATED, ...site(), ended('proxy@b'), ended('app@a', 'failed')]);
+    const instances = failed.instances.values() as unknown as PreparedInstance[];
+    const applied = new Map([[instances[1]?.instance, instances[1]?.becomes]]) as never;
+    expect(unfinishedInstances([failed], 's', instances, applied)).toHaveLength(3);
   });
 });
 

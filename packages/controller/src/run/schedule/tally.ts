@@ -36,7 +36,7 @@ const blocksBarrier = (member: InstanceState): boolean =>
 /** The categories in which a use's members are counted. */
 const COUNTED = {
   notUp: (member: InstanceState) => !isUp(member),
-  missing: (member: InstanceState) => blocksBarrier(member),
+  missing: blocksBarrier,
   /** Missing for the rest of the run. */
   broken: (member: InstanceState) => member.phase === 'ended' && blocksBarrier(member),
   down: isDown,

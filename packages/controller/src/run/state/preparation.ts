@@ -26,7 +26,7 @@ export function preparationAssigned(
   return { assignment, accepted: false, phase: 'staging', handed: catalog, preparation };
 }
 
-/** Whatever happens, the instance goes on to wait for its turn. */
+/** Whatever happens, the instance then waits for its turn. */
 export function preparationReported(
   before: InstanceState,
   report: Exclude<Report, { report: 'command' }>,

@@ -3,6 +3,7 @@ import { ControllerError } from '@rolecall/protocol/controller-error';
 import { isAllUses, type PreparedInstance } from '../../plan/index.ts';
 import type { Database } from '../../store/core/database.ts';
 import { rollbackOf } from '../../store/versions/deployments.ts';
+import { firstStarts } from './first-start.ts';
 import { isUp } from './instance-status.ts';
 import { stateOf } from './plan-run.ts';
 import type { RunState } from './state.ts';
@@ -105,9 +106,13 @@ export function unfinishedInstances(
 
 function doneBy(resumed: readonly RunState[]): ReadonlyMap<InstanceId, string | null> {
   const done = new Map<InstanceId, string | null>();
-  for (const node of resumed.flatMap(({ instances }) => instances.values())) {
-    if (isUp(node)) done.set(node.instance, node.catalog);
-    else done.delete(node.instance);
+  for (const run of resumed) {
+    // Their dependents must still wait for the roles that they have overtaken.
+    const early = firstStarts(run, 'startsWithout');
+    for (const node of run.instances.values()) {
+      if (isUp(node) && (node.job !== null || !early.has(node.use))) done.set(node.instance, node.catalog);
+      else done.delete(node.instance);
+    }
   }
   return done;
 }
