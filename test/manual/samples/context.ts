@@ -50,7 +50,7 @@ export const PAGE_SCOPES: Readonly<Record<string, Names>> = {
     minioHosts: 'string[]',
     searchHosts: 'string[]',
     clients: 'string[]',
-    privatePorts: role('{ port: number; memberPorts: number[]; clients: string[] }'),
+    privatePorts: role('{ port: number; memberPorts?: number[]; clients: string[] }'),
   },
   'docs/how-to/sites/files-variables-loops.md': { app: role('{ version: string; workers?: number }') },
   'docs/how-to/ansible/import-ansible-playbooks.md': {
