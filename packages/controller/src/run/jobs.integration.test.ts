@@ -66,7 +66,9 @@ test('a job that needs all members fails under --limit if it is due, and runs wi
 
   files['/bucket'] = 'missing';
   expect(all(await controller.finished(await limited()), 'planned').flatMap(({ warnings }) => warnings)).toMatchObject([
-    { sentence: 'job db.bucket needs all members, but --limit excludes b, c' },
+    {
+      sentence: 'job db.bucket needs all members, but --limit excludes b, c, so it fails unless it finds nothing to do',
+    },
   ]);
   expect([await applyLimited(), files['/bucket']]).toMatchObject([{ 'db.bucket@-': 'failed' }, 'missing']);
   expect([outcomes(await applied()), files['/bucket']]).toMatchObject([{ 'db.bucket@-': 'changed' }, 'there']);

@@ -21,19 +21,24 @@ export async function readJob(
   job: JobNode,
 ): Promise<Planned> {
   const result = await readDue(deps, prepared, found, job);
-  // Only a warning: the job may turn out to be done once the members are up.
-  const { refusal } = found;
   if (result.outcome !== 'changed') return result;
   const record = await recordOfJob(deps.services.database, prepared.site, job.use, job.name);
   // The term after a restore is the time of that restore.
   const restoredAt = found.step === undefined ? await restoredTerm(deps.services.database) : 0;
   const texts = [
-    ...(refusal === undefined ? [] : [diagnostic('job_will_fail', refusal.message, refusal.hint)]),
+    ...refusalWarning(found, job),
     ...repeatWarning(job, record),
     ...restoreWarning(job, record, restoredAt),
   ];
   const about = { kind: job.form as Change['kind'], key: job.name };
   return { ...result, warnings: texts.map((text) => warningAbout(about, text)) };
+}
+
+/** Only a warning, because a job with a done-probe may turn out to be done once the members are up. */
+function refusalWarning({ refusal }: PreparedInstance, { asks }: JobNode): readonly DiagnosticText[] {
+  if (refusal === undefined) return [];
+  const condition = asks ? ', so it fails unless it finds nothing to do' : '';
+  return [diagnostic('job_will_fail', `${refusal.message}${condition}`, refusal.hint)];
 }
 
 function repeatWarning({ key, asks }: JobNode, record: JobRecord | undefined): readonly DiagnosticText[] {

@@ -6,7 +6,7 @@ test.each([
   ['one', null, 'it changed from "one" to null'],
   [null, { key: '1' }, 'it changed from null to unset, key changed from unset to "1"'],
   [{ a: 1, b: 1, c: 1, d: 1, e: 1 }, {}, /^a changed from .*, c changed from 1 to unset, 2 more$/],
-  [{ long: 'x'.repeat(100) }, { long: 'y' }, `long changed from "${'x'.repeat(59)} to "y"`],
+  [{ long: 'x'.repeat(100) }, { long: 'y' }, `long changed from "${'x'.repeat(59)}… to "y"`],
 ])('describes the difference between %j and %j', (before, now, expected) => {
   expect(describeDecisionChange(before, now)).toEqual(
     typeof expected === 'string' ? expected : expect.stringMatching(expected),

@@ -27,5 +27,7 @@ export function describeDecisionChange(before: Json, now: Json): string | undefi
   );
 }
 
-const shown = (value: Json | undefined): string =>
-  value === undefined ? 'unset' : canonical(value).slice(0, MAX_VALUE_LENGTH);
+function shown(value: Json | undefined): string {
+  const text = value === undefined ? 'unset' : canonical(value);
+  return text.length > MAX_VALUE_LENGTH ? `${text.slice(0, MAX_VALUE_LENGTH)}…` : text;
+}
