@@ -177,6 +177,9 @@ longTest(
 
     await crash();
     await runScript(db(), 'chmod -R u+w /var/lib/pgbackrest/archive; mv /srv/wal /srv/unmounted');
+    // This resumes the failed restore, whose first check has passed.
+    expect(await restoreFails()).toContain('pg_wal lacks the latest changes. If it is on another disk, mount that');
+    await releaseLocks();
     expect(await restoreFails()).toContain('pg_wal links to /srv/wal, which is missing');
     // As if the repository had lost a segment after reporting it as archived.
     await runScript(
