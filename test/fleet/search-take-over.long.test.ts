@@ -83,7 +83,7 @@ describe('a manually installed Elasticsearch cluster', () => {
     });
     await watching;
     expect(down).toEqual([]);
-    expect(done.stdout).not.toMatch(/new cluster, bootstrap node/);
+    expect(done.stdout).not.toMatch(/new cluster/);
     for (const host of NODES) {
       expect(JSON.parse(await search.get(host, '/_cluster/health'))).toMatchObject({
         status: 'green',

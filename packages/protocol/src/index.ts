@@ -171,6 +171,7 @@ export {
   RolloutSettings,
   SoakCheck,
 } from './rollout.ts';
+export { ALL_AT_ONCE } from './rollout-choices.ts';
 export { CommandStep, Hold, RunEvent, type RunEventOf, RunMode, StoredEvent } from './run-event.ts';
 export { PatchOptions, RunIntent } from './run-intent.ts';
 export { makeSealingKeys, openSealed, seal, sealingPublicKey } from './sealed-box.ts';
@@ -182,7 +183,6 @@ export type { EffectChecks, SideEffects, Stopped } from './side-effects.ts';
 export { FileEffect, PackageEffect, Simulation } from './simulation.ts';
 export {
   AddressesReference,
-  ALL_AT_ONCE,
   HostReference,
   Member,
   OutputReference,

@@ -7,3 +7,6 @@ export const SOAK_CHECKS = ['probe', 'units', 'restarts', 'oom', 'listeners', 'e
 export const BATCH_PERCENT = /^(100|[1-9]\d?)%$/;
 
 export const MAX_SOAK_MS = 86_400_000;
+
+/** The `maxUnavailable` of a role whose hosts may all be down at the same time. */
+export const ALL_AT_ONCE = 1_000_000;

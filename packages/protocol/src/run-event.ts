@@ -143,6 +143,8 @@ export const RunEvent = z.discriminatedUnion('event', [
         /** The catalog to record as applied on success, or null if nothing will remain. */
         becomes: Sha256.nullable(),
         parts: z.array(RolePart),
+        /** Its role comes from a package, so the site's author did not write its resources. */
+        installed: z.literal(true).optional(),
         /** Locks to hold while the node runs, or during a change that may take it down. */
         locks: z.array(LockRequest),
         /** Set if the node is a job rather than a role on a host. */

@@ -29,6 +29,10 @@ export interface InstanceView {
   readonly step?: StepNode;
   /** Dependencies: instances, or `USE@-` for a whole use. */
   readonly after?: readonly InstanceId[];
+  /** Its place in the run's graph. */
+  readonly node?: RunEventOf<'graph'>['instances'][number];
+  /** The other roles' clusters whose member on this host its change may stop. */
+  readonly interrupts?: RunEventOf<'interrupts'>['clusters'];
   /** The instance's plan, once it has one. */
   readonly planned?: RunEventOf<'planned'>;
   readonly doing: 'waiting' | 'draining' | 'working' | 'probing' | 'ended';
@@ -115,10 +119,11 @@ export function follow(run: RunView, { at, body }: StoredEvent): RunView {
     case 'finished':
       return { ...run, finished: body, finishedAt: at };
     case 'graph':
-      for (const { instance, after, job, step } of body.instances) {
+      for (const node of body.instances) {
+        const { instance, after, job, step } = node;
         const jobFields = job == null ? {} : { job, host: job.hosts[0] as HostName };
         const { since = at } = run.instances.get(instance) ?? {};
-        mergeInstance(run, instance, { after, since, ...jobFields, ...(step && { step }) });
+        mergeInstance(run, instance, { node, after, since, ...jobFields, ...(step && { step }) });
       }
       return run;
     case 'cancelling':
@@ -150,9 +155,10 @@ function changeOf(body: InstanceEvent, previous: InstanceView | undefined): Part
   switch (body.event) {
     case 'planned':
       return { planned: body, okCount: body.okCount };
+    case 'interrupts':
+      return { interrupts: body.clusters };
     case 'known':
     case 'passed':
-    case 'interrupts':
     case 'sampled':
       return {};
     case 'judged':

@@ -81,9 +81,6 @@ export const RolePart = z.enum([
 ]);
 export type RolePart = z.infer<typeof RolePart>;
 
-/** The `maxUnavailable` of a role whose hosts may all be down at the same time. */
-export const ALL_AT_ONCE = 1_000_000;
-
 export const RoleDocument = z.strictObject({
   name: UseName,
   needs: Needs,

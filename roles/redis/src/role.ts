@@ -37,6 +37,7 @@ import type { Observed, View } from './observed.ts';
 import { packagingOn } from './packaging.ts';
 import { type Params, params } from './params.ts';
 import { BACKUPS, DATA, MASTER } from './paths.ts';
+import { planSummary } from './plan-summary.ts';
 import { observedFrom, QUERIES } from './queries.ts';
 import { backup, decommission, move, replace, restore } from './recipes.ts';
 import { loadPasswords, ROTATION, withRotatedPasswords } from './rotation.ts';
@@ -91,7 +92,12 @@ function decideCluster(params: Params, { peers, record }: View, answers: Observe
     ...keptLimitWarnings(decision.maxMemory),
   ];
   // New replicas need only the primary, which goes first.
-  return Object.assign({ startsTogether: true }, decision, ...parts, warnings.length > 0 && { warnings });
+  return Object.assign(
+    { startsTogether: true, planSummary: planSummary(primary, peers.length, answers) },
+    decision,
+    ...parts,
+    warnings.length > 0 && { warnings },
+  );
 }
 
 function resources({

@@ -31,7 +31,7 @@ export async function runWithFault(
     done += lines.filter((line) => DONE.test(line)).length;
     last = lines.findLast((line) => line.includes(' | ')) ?? last;
   };
-  const running = operator.run(words, { onStderr });
+  const running = operator.run([...words, '--verbose'], { onStderr });
   const ended = (): void => {
     outcome = running;
   };

@@ -114,7 +114,7 @@ async function lastRun(client: Client): Promise<RunId> {
 async function show(context: Context, runId: RunId | undefined, options: ShowOptions): Promise<void> {
   const client = openClient(context);
   const run = runId ?? (await lastRun(client));
-  const live = options.follow === true && options.json !== true ? lineView(context.stderr) : silentView();
+  const live = options.follow === true && options.json !== true ? lineView(context.stderr, options) : silentView();
   if (options.follow !== true) {
     for await (const event of client.stream('runs.events', { run, after: 0, follow: false })) live.see(event);
   }

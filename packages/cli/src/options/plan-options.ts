@@ -26,7 +26,10 @@ export interface ApplyOptions extends PlanOptions {
 
 /** Ansible-style `-vvv` is accepted and means the same as `-v`. */
 export const verboseOption = (): Option =>
-  new Option('-v, --verbose', 'show each change in full, with the commands run and their durations');
+  new Option(
+    '-v, --verbose',
+    'show each change in full, every wait and probe, and the commands run with their durations',
+  );
 
 export const planOptions = (command: Command): Command =>
   command

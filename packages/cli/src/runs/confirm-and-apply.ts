@@ -62,7 +62,8 @@ export async function confirmAndApply(
   const changes =
     [...view.instances.values()].some(({ planned }) => planned?.outcome === 'changed') ||
     view.notes.some(({ about }) => about === CONTROLLER_BACKUP_CHANGE);
-  if ((changes || view.finished?.fault != null) && options.json !== true) {
+  const isPrinted = (changes || view.finished?.fault != null) && options.json !== true;
+  if (isPrinted) {
     // With --detach, standard output must contain only the run id.
     printPlan(view, options.detach === true ? { ...context, stdout: context.stderr } : context, options);
   }
@@ -71,7 +72,7 @@ export async function confirmAndApply(
   // No recap follows that could list the warnings of a plan that was not printed.
   if (options.detach === true) report(context);
   if (changes && options.yes !== true && !(await confirm(options.question, context))) return { code: EXIT.refused };
-  return start(client, context, planned, options);
+  return start(client, context, planned, options, isPrinted ? view : undefined);
 }
 
 async function start(
@@ -79,6 +80,7 @@ async function start(
   context: Context,
   { request, run: plan, view: planned, expects }: MadePlan,
   options: ConfirmAndApplyOptions,
+  printed: RunView | undefined,
 ): Promise<ConfirmAndApplyResult> {
   const apply = () => startApply(client, { mode: 'apply', plan, expects, ...request, simulate: false });
   const { run } = await (options.begin ?? apply)();
@@ -87,7 +89,7 @@ async function start(
     // The run of an incomplete plan is bound to fail.
     return { code: exitCode({ failed: planned.finished?.fault != null }) };
   }
-  const view = await watchRun(client, run, liveView(context, options), context.stderr);
+  const view = await watchRun(client, run, liveView(context, options, printed), context.stderr);
   printRecap(view, context, options);
   const undoing = view.finished?.rollback;
   const rollback = undoing && (await watchRun(client, undoing, liveView(context, options), context.stderr));
@@ -111,7 +113,7 @@ function printRecap(view: RunView, context: Context, options: ConfirmAndApplyOpt
   recordErrorCodes(view, context);
 }
 
-function liveView({ stdout, stderr }: Context, options: ConfirmAndApplyOptions): LiveView {
-  if (options.jsonl === true) return eventView(stdout);
-  return stderr.isTTY === true ? terminalView(stderr) : lineView(stderr);
+function liveView({ stdout, stderr }: Context, { jsonl, verbose }: ConfirmAndApplyOptions, plan?: RunView): LiveView {
+  if (jsonl === true) return eventView(stdout);
+  return (stderr.isTTY === true ? terminalView : lineView)(stderr, { verbose, plan });
 }

@@ -1,3 +1,4 @@
+import type { Change } from '@rolecall/protocol';
 import { foldNames } from '@rolecall/protocol/fold-names';
 import { withoutOwnNames } from '@rolecall/protocol/own-names';
 import type { Style } from './style.ts';
@@ -23,6 +24,8 @@ export interface BlockStyle {
   readonly style: Style;
   /** Whether to show all details, without truncation. */
   readonly diff: boolean;
+  /** Removes what must not be shown from a change. Folds and the summary are derived before that. */
+  readonly redact?: (change: Change) => Change;
 }
 
 /** Number of distinct values to show for a property that varies between hosts. */

@@ -1,3 +1,4 @@
+import { summaryOf } from '@rolecall/protocol/plan-summary';
 import { type Diagnostic, diagnosticsOf, mergeDiagnostics } from '@rolecall/protocol/run-diagnostics';
 import { kindOf } from '@rolecall/protocol/run-kind';
 import { warningsOf } from '@rolecall/protocol/run-result';
@@ -12,6 +13,7 @@ export const planDocument = (run: RunView, others: readonly Diagnostic[] = []): 
   run: run.created?.run ?? null,
   site: run.created?.site ?? null,
   ...(run.created?.git && { git: run.created.git }),
+  summary: summaryOf(run),
   decided: run.decided.map(({ use, decided, record, founding }) => ({ use, decided, record, founding })),
   instances: [...run.instances.values()].map(({ instance, planned }) => ({
     instance,

@@ -6,7 +6,7 @@ import { emptyRun, follow, type RunView } from '@rolecall/protocol/run-view';
 import fc from 'fast-check';
 import { doneText } from './done-text.ts';
 import { lineView } from './live.ts';
-import { planText } from './plan-text.ts';
+import { planSections } from './plan-text.ts';
 import { progressLines, progressOf } from './progress.ts';
 import { recapText } from './recap.ts';
 import { styleFor } from './style.ts';
@@ -37,8 +37,10 @@ const planned = (host: string, changes: readonly object[], more: object = {}) =>
   ...{ drains: false, simulated: null, warnings: [], fault: null, ...more },
 });
 
-const linesOf = (view: RunView, diff = false): readonly string[] =>
-  planText(view, { style, diff }).trimEnd().split('\n');
+function linesOf(view: RunView, diff = false): readonly string[] {
+  const { details, ending } = planSections(view, { style, diff }, []);
+  return [...details, ...ending.slice(-1)].flatMap((line) => line.split('\n'));
+}
 
 describe('host name folding', () => {
   test.each([
@@ -211,7 +213,7 @@ describe('a run', () => {
     }));
     expect(treeLines(viewOf(...assigned), style, 12)).toEqual([
       '0 of 40 instances finished',
-      '  redis@db-[1-40]  working',
+      '  db-[1-40]  redis  working',
     ]);
     expect(progressLines(['db-1', 'db-2'].map((who) => ({ who, what: 'redis | started' })))).toEqual([
       'db-[1-2] | redis | started',
@@ -232,9 +234,9 @@ describe('a run', () => {
     );
     expect(treeLines(view, style, 12, 180_000)).toEqual([
       '0 of 3 instances finished, no activity for 3 min',
-      '  redis@db-1  working: 1 planned change left',
-      '  redis@db-2  offline: waiting for the host to reconnect',
-      '  redis@db-3  offline: work in progress continues on the host',
+      '  db-1  redis  working: 1 planned change left',
+      '  db-2  redis  offline: waiting for the host to reconnect',
+      '  db-3  redis  offline: work in progress continues on the host',
     ]);
   });
 
@@ -244,8 +246,8 @@ describe('a run', () => {
     const report = { report: 'finished', assignment, outcome: 'changed', counts: { ok: 0 } };
     const staged = { event: 'reported', instance: 'redis@db-2', report };
     expect(progressOf({ body: staging } as never, style)).toEqual({ who: 'db-2', what: 'redis | staging' });
-    expect(treeLines(viewOf(staging), style, 12)[1]).toBe('  redis@db-2  working: staging');
-    expect(treeLines(viewOf(staging, staged), style, 12)[1]).toBe('  redis@db-2  waiting');
+    expect(treeLines(viewOf(staging), style, 12)[1]).toBe('  db-2  redis  working: staging');
+    expect(treeLines(viewOf(staging, staged), style, 12)[1]).toBe('  db-2  redis  waiting');
   });
 
   test('drops the reason for a wait once it no longer holds', () => {
@@ -253,9 +255,9 @@ describe('a run', () => {
     const started = { event: 'assigned', instance: 'redis@db-1', assignment: 'r-1/redis@db-1/converge/1' };
     const ended = { event: 'ended', instance: 'redis@db-1', outcome: 'changed', fault: null };
     const lastLine = (...events: readonly object[]) => treeLines(viewOf(...events), style, 12).at(-1);
-    expect(lastLine(heldBy('redis@db-1 goes first'), started)).toBe('  redis@db-2  waiting: redis@db-1 goes first');
-    expect(lastLine(heldBy('redis@db-1 goes first'), started, ended)).toBe('  redis@db-2  waiting');
-    expect(lastLine(heldBy('redis@db-1 has not started yet'), started)).toBe('  redis@db-2  waiting');
+    expect(lastLine(heldBy('redis@db-1 goes first'), started)).toBe('  db-2  redis  waiting: redis@db-1 goes first');
+    expect(lastLine(heldBy('redis@db-1 goes first'), started, ended)).toBe('  db-2  redis  waiting');
+    expect(lastLine(heldBy('redis@db-1 has not started yet'), started)).toBe('  db-2  redis  waiting');
   });
 
   test('prints its status after minutes of silence, even without a terminal', () => {

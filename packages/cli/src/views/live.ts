@@ -1,7 +1,9 @@
 import type { StoredEvent } from '@rolecall/protocol';
 import { emptyRun, follow, type RunView } from '@rolecall/protocol/run-view';
+import { isProgress, type Medium } from './brief-progress.ts';
+import { LONG_WAIT_MS, LongWaits } from './long-waits.ts';
 import { type Progress, progressLines, progressOf } from './progress.ts';
-import { styleFor } from './style.ts';
+import { type Style, styleFor } from './style.ts';
 import { QUIET_MS, treeLines } from './tree.ts';
 
 /** Maximum number of status lines when the output is not a terminal. */
@@ -16,10 +18,28 @@ export interface LiveView {
   end(): RunView;
 }
 
-/** View for terminals: a log of events, with a status area below it that is redrawn at most ten times per second. */
-export function terminalView(stream: NodeJS.WriteStream): LiveView {
+export interface LiveOptions {
+  /** Prints every event, including each probe and each reason for a wait. */
+  readonly verbose?: boolean | undefined;
+  /** The plan that was just printed, whose remarks need no repeating. */
+  readonly plan?: RunView | undefined;
+}
+
+/** Returns a function that formats the events which a view prints. */
+function narrator(style: Style, medium: Medium, { verbose = false, plan }: LiveOptions) {
+  const said = new Set(plan?.notes.map(({ about, note }) => `${about} ${note}`));
+  return (event: StoredEvent, run: RunView): Progress | undefined => {
+    const { body } = event;
+    if (body.event === 'noted' && said.delete(`${body.about} ${body.note}`)) return undefined;
+    return verbose || isProgress(event, run, medium) ? progressOf(event, style, run) : undefined;
+  };
+}
+
+/** View for terminals: finished work, with a line for each host below it that is redrawn at most ten times per second. */
+export function terminalView(stream: NodeJS.WriteStream, options: LiveOptions = {}): LiveView {
   const style = styleFor(stream);
   let run = emptyRun();
+  const narrate = narrator(style, 'terminal', options);
   let pending: Progress[] = [];
   let drawn = 0;
   let timer: NodeJS.Timeout | undefined;
@@ -42,7 +62,7 @@ export function terminalView(stream: NodeJS.WriteStream): LiveView {
     see(event) {
       silence.end();
       run = follow(run, event);
-      const progress = progressOf(event, style);
+      const progress = narrate(event, run);
       if (progress !== undefined) pending.push(progress);
       timer ??= setTimeout(draw, 100);
     },
@@ -60,27 +80,32 @@ export function terminalView(stream: NodeJS.WriteStream): LiveView {
   };
 }
 
-/** View for pipes and files: one line per event, plus the current status if nothing has happened for minutes. */
-export function lineView(stream: NodeJS.WriteStream): LiveView {
+/** View for pipes and files: progress and long waits, plus the current status if nothing has happened for minutes. */
+export function lineView(stream: NodeJS.WriteStream, options: LiveOptions = {}): LiveView {
   const style = styleFor(stream);
+  const narrate = narrator(style, 'log', options);
+  const waits = options.verbose === true ? undefined : new LongWaits();
   let run = emptyRun();
+  let lastEventAt = 0;
   let nextMs = QUIET_MS;
-  const silence = new Silence(QUIET_MS, (idleMs) => {
+  const print = (lines: readonly string[]): void => {
+    if (lines.length > 0) stream.write(`${lines.join('\n')}\n`);
+  };
+  const silence = new Silence(LONG_WAIT_MS / 3, (idleMs) => {
+    print(progressLines(waits?.take(run, lastEventAt + idleMs) ?? []));
     if (idleMs < nextMs || run.startedAt === undefined) return;
     nextMs *= 2;
-    stream.write(`${treeLines(run, style, STATUS_LINES, idleMs).join('\n')}\n`);
+    print(treeLines(run, style, STATUS_LINES, idleMs));
   });
   return {
     see(event) {
       silence.end();
-      nextMs = QUIET_MS;
+      [nextMs, lastEventAt] = [QUIET_MS, event.at];
       run = follow(run, event);
-      const progress = progressOf(event, style);
-      if (progress !== undefined) stream.write(`${progress.who} | ${progress.what}\n`);
+      const progress = narrate(event, run);
+      if (progress !== undefined) print([`${progress.who} | ${progress.what}`]);
     },
-    say: (line) => {
-      stream.write(`${line}\n`);
-    },
+    say: (line) => print([line]),
     end: () => {
       silence.close();
       return run;

@@ -1,13 +1,14 @@
 import type { Change } from '@rolecall/protocol';
 import type { RunView } from '@rolecall/protocol/run-view';
 import { listedFor } from './listed-diagnostics.ts';
-import { planText } from './plan-text.ts';
+import { planSections } from './plan-text.ts';
 import { printable } from './printable.ts';
 import { commitLines } from './run-notices.ts';
 import { PLAIN } from './style.ts';
 
 /** GitHub allows 65,536 characters in a comment. The rest is for the heading and the summary. */
-const MAX_BODY_BYTES = 55_000;
+const MAX_BODY_BYTES = 42_000;
+const MAX_SUMMARY_LINES = 30;
 const MAX_LINE_LENGTH = 300;
 
 /** Values and diffs can quote whatever is on a host, including secrets that the controller has never seen. */
@@ -30,10 +31,7 @@ function withoutHostText(run: RunView): RunView {
     if (planned === undefined) return [id, view] as const;
     const fault =
       planned.outcome === 'failed' && planned.fault !== null ? { code: planned.fault.code, message } : planned.fault;
-    return [
-      id,
-      { ...view, planned: { ...planned, fault, simulated: null, changes: planned.changes.map(withoutValues) } },
-    ] as const;
+    return [id, { ...view, planned: { ...planned, fault, simulated: null } }] as const;
   });
   return { ...run, instances: new Map(instances) };
 }
@@ -56,12 +54,23 @@ const linesOf = (text: string): string[] =>
     .split('\n')
     .map((line) => ` ${line.length > MAX_LINE_LENGTH ? clipped(line) : line}`);
 
+const abridged = (lines: readonly string[]): readonly string[] =>
+  lines.length > MAX_SUMMARY_LINES
+    ? [...lines.slice(0, MAX_SUMMARY_LINES), ` … and ${lines.length - MAX_SUMMARY_LINES} more in the full plan`]
+    : lines;
+
 /** Formats a plan as a comment for a pull request. It has values and changed lines only with `diff`. */
 export function planMarkdown(run: RunView, diff: boolean, diagnostics = listedFor(run, diff)): string {
-  const lines = linesOf(planText(diff ? run : withoutHostText(run), { style: PLAIN, diff }, diagnostics));
+  const options = { style: PLAIN, diff, ...(!diff && { redact: withoutValues }) };
+  const { services, details, ending } = planSections(diff ? run : withoutHostText(run), options, diagnostics);
+  const lines = details.flatMap(linesOf);
   const summary = [
-    ...lines.splice(-1),
-    ...[...commitLines(run), run.finished?.fault?.message ?? []].flat().flatMap(linesOf).slice(0, 5),
+    ...abridged(services.flatMap(linesOf)),
+    ...abridged(ending.slice(0, -1).flatMap(linesOf)),
+    ...[...ending.slice(-1), ...commitLines(run), run.finished?.fault?.message ?? []]
+      .flat()
+      .flatMap(linesOf)
+      .slice(0, 6),
   ];
   let bytes = 0;
   const shown = lines.filter((line) => {

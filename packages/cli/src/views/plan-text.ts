@@ -1,47 +1,63 @@
 import type { Outcome, RunEventOf } from '@rolecall/protocol';
+import { type Fold, foldChanges, isFold } from '@rolecall/protocol/change-folds';
 import { partsOfInstance } from '@rolecall/protocol/id-parts';
-import { isRemark } from '@rolecall/protocol/run-diagnostics';
+import { summaryOf } from '@rolecall/protocol/plan-summary';
+import { type Diagnostic, isRemark } from '@rolecall/protocol/run-diagnostics';
 import type { InstanceView, RunView } from '@rolecall/protocol/run-view';
 import { pasteable } from '../hints/pasteable.ts';
 import { describeFault } from '../print-error.ts';
-import { type BlockStyle, changeBlocks, type HostChanges } from './change-blocks.ts';
+import { type BlockStyle, type ChangeText, changeBlocks, type HostChanges } from './change-blocks.ts';
+import { changeText } from './change-text.ts';
 import { diagnosticLines } from './diagnostic-text.ts';
 import { plannedFaults } from './failed-plan-text.ts';
-import { plannedChangeTexts } from './internal-files.ts';
+import { jobLines } from './job-text.ts';
 import { listedFor } from './listed-diagnostics.ts';
 import { printable } from './printable.ts';
 import { recipeLines } from './recipe-text.ts';
 import { parameterLines, partLines } from './run-notices.ts';
 import { simulationText } from './simulation-text.ts';
-import { showSource } from './source-location.ts';
 import { paintAction, type Style } from './style.ts';
-import { fullTitle } from './title.ts';
+import { riskLines, serviceLines } from './summary-text.ts';
 
-/** Formats a plan: the decisions, the changes for each instance, and a summary line. */
-export function planText(run: RunView, options: BlockStyle, diagnostics = listedFor(run, options.diff)): string {
-  const blocks = [
-    ...recipeLines(run, options.style),
-    ...run.decided.filter(({ founding }) => founding).map((d) => bootstrapLine(d)),
-    ...[...Map.groupBy([...run.instances.values()].filter(isChanged), groupKey).values()].flatMap((views) =>
-      changedLines(views, options),
-    ),
-    ...plannedFaults(run.instances.values(), options.style),
-    ...run.notes.filter(isRemark).map(({ about, note }) => `${about}: ${pasteable(note)}`),
-    ...diagnosticLines(diagnostics, options.style),
-    ...(run.finished?.fault ? [`${options.style.red('error')}: ${describeFault(run.finished.fault)}`] : []),
-    ...parameterLines(run),
-    ...partLines(run),
-    summary(run, options.style),
-  ];
-  return `${blocks.join('\n')}\n`;
+/** The lines of a plan, in the order in which a terminal shows them. */
+export interface PlanSections {
+  /** What happens to each service. */
+  readonly services: readonly string[];
+  readonly details: readonly string[];
+  /** What is risky, and the totals. */
+  readonly ending: readonly string[];
 }
 
-const bootstrapLine = ({ use, record }: RunView['decided'][number]): string =>
-  `${use}: new cluster, bootstrap node ${record?.founder ?? 'not chosen yet'} (no existing cluster found or recorded)`;
+export function planSections(run: RunView, options: BlockStyle, diagnostics: readonly Diagnostic[]): PlanSections {
+  const { style } = options;
+  const summary = summaryOf(run);
+  return {
+    services: serviceLines(summary, style),
+    details: [
+      ...recipeLines(run, style),
+      ...[...Map.groupBy([...run.instances.values()].filter(isChanged), groupKey).values()].flatMap((views) =>
+        views[0]?.job === undefined ? changedLines(views, options) : jobLines(views, run, options),
+      ),
+      ...plannedFaults(run.instances.values(), style),
+      ...run.notes.filter(isRemark).map(({ about, note }) => `${about}: ${pasteable(note)}`),
+      ...diagnosticLines(diagnostics, style),
+      ...(run.finished?.fault ? [`${style.red('error')}: ${describeFault(run.finished.fault)}`] : []),
+      ...parameterLines(run),
+      ...partLines(run),
+    ],
+    ending: [...riskLines(summary, style), totals(run, style)],
+  };
+}
 
-/** Instances are grouped by use. Each job gets a group of its own. */
+export function planText(run: RunView, options: BlockStyle, diagnostics = listedFor(run, options.diff)): string {
+  const { services, details, ending } = planSections(run, options, diagnostics);
+  const sections = [services, details, ending].filter((lines) => lines.length > 0);
+  return `${sections.map((lines) => lines.join('\n')).join(services.length > 0 ? '\n\n' : '\n')}\n`;
+}
+
+/** A use's members form one group, and its jobs another. */
 const groupKey = ({ instance, job }: InstanceView): string =>
-  job === undefined ? partsOfInstance(instance).use : instance;
+  job === undefined ? partsOfInstance(instance).use : `${job.use} jobs`;
 
 interface ChangedView extends InstanceView {
   readonly planned: RunEventOf<'planned'>;
@@ -50,9 +66,6 @@ interface ChangedView extends InstanceView {
 const isChanged = (view: InstanceView): view is ChangedView => view.planned?.outcome === 'changed';
 
 function changedLines(views: readonly ChangedView[], options: BlockStyle): readonly string[] {
-  const jobs = views.filter(({ job }) => job !== undefined);
-  // Recipe steps have already been printed by `recipeLines`.
-  if (jobs.length > 0) return jobs.flatMap((view) => (view.step === undefined ? jobLines(view, options.style) : []));
   return [...Map.groupBy(views, ({ planned }) => planned.drains)].flatMap(([drains, group]) =>
     changeBlocks(
       group.map((view) => changesOf(view, options)),
@@ -62,26 +75,24 @@ function changedLines(views: readonly ChangedView[], options: BlockStyle): reado
   );
 }
 
-function changesOf({ instance, planned: { changes, simulated } }: ChangedView, options: BlockStyle): HostChanges {
-  const texts = plannedChangeTexts(changes, options);
+const foldText = ({ action, title }: Fold, { style }: BlockStyle): ChangeText => ({
+  head: `${paintAction(style, action)} ${printable(title)}`,
+  details: [],
+});
+
+function changesOf({ instance, node, planned: { changes, simulated } }: ChangedView, options: BlockStyle): HostChanges {
+  const rows = options.diff ? changes : foldChanges(changes, node?.installed === true);
+  const texts = rows.map((row) =>
+    isFold(row) ? foldText(row, options) : changeText(options.redact?.(row) ?? row, options),
+  );
   return {
     ...partsOfInstance(instance),
     changes: simulated ? [...texts, simulationText(simulated, options)] : texts,
   };
 }
 
-/** `! job cassandra.schema on db-1: will run (key 3 → 4)` */
-const jobLines = (view: ChangedView, style: Style): readonly string[] =>
-  view.planned.changes.map(({ action, differences, reason, source }) => {
-    const keys = differences.flatMap((difference) =>
-      difference.how === 'value' ? [`key ${difference.from ?? 'none'} → ${difference.to}`] : [],
-    );
-    const because = [...keys, ...(reason === undefined ? [] : [reason])].join('; ');
-    return `${paintAction(style, action)} ${style.bold(fullTitle(view))}: will run (${printable(because)})  ${style.dim(showSource(source))}`;
-  });
-
 /** `Plan: 3 to create, 1 to change on 2 hosts, 14 unchanged.` */
-function summary(run: RunView, { isTerminal }: Style): string {
+function totals(run: RunView, { isTerminal }: Style): string {
   const planned = [...run.instances.values()].flatMap((view) => view.planned ?? []);
   const changes = planned.flatMap((event) => event.changes);
   const count = (action: string) => changes.filter((change) => change.action === action && !change.unknown).length;

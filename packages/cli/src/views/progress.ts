@@ -4,6 +4,7 @@ import { durationText } from '@rolecall/protocol/duration';
 import { foldNames } from '@rolecall/protocol/fold-names';
 import { jobOf, partsOfAssignment, partsOfInstance, titleOf } from '@rolecall/protocol/id-parts';
 import { isRemark } from '@rolecall/protocol/run-diagnostics';
+import type { RunView } from '@rolecall/protocol/run-view';
 import { pasteable } from '../hints/pasteable.ts';
 import { lastFrame } from './carriage-returns.ts';
 import { printable } from './printable.ts';
@@ -32,8 +33,8 @@ export const progressLines = (messages: readonly Progress[]): readonly string[] 
     ([what, group]) => `${foldNames(group.map(({ who }) => who))} | ${what}`,
   );
 
-/** Returns the progress message for an event, or undefined if the event is not worth showing. */
-export function progressOf({ body }: StoredEvent, style: Style): Progress | undefined {
+/** Returns the progress message for an event, or undefined if even --verbose has none. */
+export function progressOf({ body }: StoredEvent, style: Style, run?: RunView): Progress | undefined {
   switch (body.event) {
     case 'reported': {
       if (body.report.report !== 'resource') return undefined;
@@ -42,35 +43,38 @@ export function progressOf({ body }: StoredEvent, style: Style): Progress | unde
       const key = change.key.replace(/\n.*/s, ' …');
       const subject = `${paintAction(style, change.action)} ${change.kind} ${printable(key)}`;
       const kept = change.action === 'keep' && outcome === 'ok' ? change.reason : undefined;
-      return step(
+      return progressAbout(
         body.instance,
         `${subject} ${kept === undefined ? paintOutcome(style, outcome) : `kept: ${printable(kept)}`}`,
       );
     }
-    case 'assigned':
-      return step(body.instance, STARTED[partsOfAssignment(body.assignment).stage]);
+    case 'assigned': {
+      const { job, step } = run?.instances.get(body.instance) ?? {};
+      const started = STARTED[partsOfAssignment(body.assignment).stage];
+      return progressAbout(body.instance, job && step ? `${started}: ${printable(step.title)}` : started);
+    }
     case 'begun':
       return { who: body.host, what: `${titleOf(body.instance)} | checking whether it needs to run` };
     case 'asked':
-      return step(body.instance, `${body.done ? 'already done' : 'needs to run'}: ${whyText(body.why)}`);
+      return progressAbout(body.instance, `${body.done ? 'already done' : 'needs to run'}: ${whyText(body.why)}`);
     case 'known':
-      return step(body.instance, 'desired state resolved');
+      return progressAbout(body.instance, 'desired state resolved');
     case 'held':
-      return step(
+      return progressAbout(
         body.instance,
         body.holds.map(({ gate, reason }) => `waits: ${pasteable(reason)} (${gate})`).join('; '),
       );
     case 'probed':
       // The recap lists the warnings of probes that passed.
-      return step(body.instance, body.holds ? `${body.probe} passed` : `${body.probe}: ${whyText(body.why)}`);
+      return progressAbout(body.instance, body.holds ? `${body.probe} passed` : `${body.probe}: ${whyText(body.why)}`);
     case 'ended':
-      return step(body.instance, paintOutcome(style, body.outcome));
+      return progressAbout(body.instance, paintOutcome(style, body.outcome));
     case 'passed':
-      return step(body.instance, `point of no return: ${printable(body.what)}`);
+      return progressAbout(body.instance, `point of no return: ${printable(body.what)}`);
     case 'soaking':
-      return step(body.instance, `soaking for ${durationText(body.forMs)}`);
+      return progressAbout(body.instance, `soaking for ${durationText(body.forMs)}`);
     case 'judged':
-      return step(body.instance, body.fault === null ? body.verdict : printable(body.fault.message));
+      return progressAbout(body.instance, body.fault === null ? body.verdict : printable(body.fault.message));
     case 'paused':
       return { who: printable(body.operator), what: 'paused the run' };
     case 'promoted':
@@ -92,9 +96,9 @@ export function progressOf({ body }: StoredEvent, style: Style): Progress | unde
   }
 }
 
-const whyText = (why: string): string => printable(readable(lastFrame(why)));
+export const whyText = (why: string): string => printable(readable(lastFrame(why)));
 
-function step(instance: InstanceId, what: string): Progress | undefined {
+export function progressAbout(instance: InstanceId, what: string): Progress | undefined {
   if (what === '') return undefined;
   const { host, use } = partsOfInstance(instance);
   return jobOf(instance) === undefined ? { who: host, what: `${use} | ${what}` } : { who: titleOf(instance), what };

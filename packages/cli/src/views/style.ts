@@ -3,7 +3,7 @@ import pico from 'picocolors';
 
 /** Color functions. Colors are enabled only on a terminal, and only if `NO_COLOR` is not set. */
 export type Style = ReturnType<typeof pico.createColors> & {
-  /** Text for a terminal may be abridged or reworded. Scripts depend on the piped text. */
+  /** Totals name their units on a terminal. Scripts depend on their piped form. */
   readonly isTerminal?: boolean;
 };
 

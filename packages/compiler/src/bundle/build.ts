@@ -9,6 +9,7 @@ import { readsEnvironment } from './empty-environment.ts';
 import { encodeArchive } from './encode-archive.ts';
 import { bundleHostProgram } from './host-program.ts';
 import { BUNDLED_PACKAGES, ownFolder } from './installation.ts';
+import { withInstalledPaths } from './installed-paths.ts';
 import { archivedLibrary, LIBRARY, type Library, ownLibrary } from './library.ts';
 import { type Found, type LocalFile, localFiles } from './local-files.ts';
 import { octalModes } from './octal-modes.ts';
@@ -73,7 +74,7 @@ export async function buildSite(path: string, from: string, given: GivenParamete
       schema: 'rolecall/bundle/1',
       entry: ENTRY,
       files: { ...archivedLibrary(library), ...archived(output(ENTRY), [...found.files.values()]) },
-      map: output(`${ENTRY}.map`),
+      map: withInstalledPaths(output(`${ENTRY}.map`), from),
       site: relative(from, path),
       keeps: hasFirstEvaluator(modules) ? undefined : true,
     };

@@ -110,7 +110,7 @@ describe('preparing the redis example', () => {
       ['prometheus@db-1', null],
     ]);
     const sentinels = instances.find(({ instance }) => instance === 'redis.sentinels@-');
-    expect(sentinels?.job?.source.file).toMatch(/^roles\/redis\/src\//);
+    expect(sentinels?.job?.source.file).toBe('examples/redis/site.ts');
   });
 
   test('does not bootstrap an unknown cluster while a member is offline', async () => {

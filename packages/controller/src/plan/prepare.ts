@@ -29,6 +29,7 @@ import { packagesIn } from './conflicts/package-rules.ts';
 import { frozenOn, rejectFrozenChanges } from './decisions/frozen.ts';
 import type { PlanDeps } from './deps.ts';
 import type { Evaluator } from './evaluator/evaluator.ts';
+import { isLibraryCode } from './evaluator/source-locations.ts';
 import { buildGraph } from './graph/build-graph.ts';
 import { formsCluster } from './graph/forms-cluster.ts';
 import type { Graph } from './graph/graph.ts';
@@ -254,6 +255,7 @@ export async function prepareInstance(
     ...(role.cluster.togetherOn && { togetherOn: role.cluster.togetherOn }),
     formed: context?.record?.formed ?? false,
     parts: role.has,
+    ...(isLibraryCode(role.source) && { installed: true as const }),
     context,
     frozen: null,
     gone: false,

@@ -75,6 +75,8 @@ export interface PreparedInstance {
   readonly togetherOn?: readonly string[];
   readonly formed: boolean;
   readonly parts: readonly RolePart[];
+  /** Its role comes from a package. */
+  readonly installed?: true;
   readonly context: UseContext | null;
   /** Settings that take effect only at first start. Null if the role has none. */
   readonly frozen: JsonObject | null;

@@ -2,8 +2,9 @@ import type { CatalogResource, Change, JsonObject } from '@rolecall/protocol';
 import { canonical } from '@rolecall/protocol/canonical';
 import { commandsIn, type Stop, stopsInCommand } from '@rolecall/protocol/command-stops';
 import { isPackageKind, onlyMarksManual, transactionsOf } from '@rolecall/protocol/package-transaction';
+import { hasPendingRestart } from '@rolecall/protocol/service-change';
 import { kinds } from '@rolecall/resources';
-import { disturbanceOf, hasPendingRestart } from '../changes/disturbance.ts';
+import { disturbanceOf } from '../changes/disturbance.ts';
 
 export type Resource = Pick<CatalogResource, 'kind' | 'key' | 'params'>;
 

@@ -12,6 +12,8 @@ export interface DoneAnswer {
   readonly why: string;
   /** Progress so far, if the probe reports any. */
   readonly done?: number | undefined;
+  /** Set if the program that the probe runs is not on the host. */
+  readonly lacksProgram?: true;
   /** Set if the probe was not run because the plan is not approved yet. */
   readonly withheld?: true;
 }
@@ -37,5 +39,11 @@ export async function askDone(
   if (answer === undefined) return { is: 'away', why: whyOffline(services.hub, host) };
   if (answer.is === 'unknown') return { is: 'unknown', why: answer.reason };
   const { holds, why, done: progress } = await judgeDone(evaluator, found, host, answer);
-  return holds ? { is: 'done', why: 'its `done` probe passes' } : { is: 'open', why, done: progress };
+  if (holds) return { is: 'done', why: 'its `done` probe passes' };
+  return {
+    is: 'open',
+    why,
+    done: progress,
+    ...(answer.is === 'absent' && done.ask === 'command' && { lacksProgram: true }),
+  };
 }

@@ -80,6 +80,7 @@ async function readDue(
   try {
     const answer = await askDone(deps, { evaluator }, found, await workOn(evaluator, found, host), host);
     if (answer.withheld) return planned(instance, { ...change(job, record, answer.why), unknown: true });
+    if (answer.lacksProgram) return planned(instance, change(job, record, 'if needed, once its check is installed'));
     const open = answer.is === 'open' && done ? `already ran with this key, but: ${answer.why}` : answer.why;
     const why = answer.is === 'open' ? open : `will be checked again during the apply: ${answer.why}`;
     return planned(instance, answer.is === 'done' ? null : change(job, record, why));

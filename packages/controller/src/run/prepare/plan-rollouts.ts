@@ -20,7 +20,7 @@ import { partialWrites } from '../../store/instances/partial-writes.ts';
 import { allAtOnceWarning, calendarNotes, rolloutNotes } from '../rollout/notes.ts';
 import { type PlannedRollout, planRollout, reverseRollout } from '../rollout/plan-rollout.ts';
 import { whyBehindMigration, whyDataAtRisk } from '../rollout/reversibility.ts';
-import { rolloutFindings, settingsOf } from '../rollout/settings.ts';
+import { isGradual, rolloutFindings, settingsOf } from '../rollout/settings.ts';
 import { storedCalendars } from '../rollout/stored-calendars.ts';
 import { runsKept, type UnprovenChange, unprovenChanges, unprovenWarnings } from '../rollout/unproven.ts';
 import { zonesOf } from '../rollout/zones.ts';
@@ -63,6 +63,7 @@ export async function rolloutEvents(
     const members = run.instances.ofUse(use);
     const planned = await plan(use, members);
     const { canary, batch, by, manualGate } = settingsOf(prepared.site, use, run.created?.rollout);
+    const isRequested = isGradual(settingsOf({ ...prepared.site, roles: [] }, use, run.created?.rollout));
     const warns = isApply && (canary ?? batch ?? by ?? manualGate) === undefined;
     // An operator who is limited to some hosts must not learn about the others.
     const mayName = ({ host }: UnprovenChange) =>
@@ -70,7 +71,7 @@ export async function rolloutEvents(
     const left = (unproven.get(use) ?? []).filter(mayName);
     const judgesAgain = runsKept(left, members);
     const notes = [
-      ...(planned === undefined ? [] : rolloutNotes(planned, context)),
+      ...(planned === undefined ? [] : rolloutNotes(planned, context, isRequested)),
       ...calendarNotes({ use, calendars }, context),
       ...unprovenWarnings(left, members, planned?.rollout),
       ...(warns ? allAtOnceWarning(members, prepared.graph.hosts.get(use)?.length ?? 0) : []),

@@ -1,4 +1,5 @@
 import type { CatalogResource, Change } from '@rolecall/protocol';
+import { restoresNothing } from '@rolecall/protocol/change-effects';
 import { type Deletion, deletionsOf, isTakenOver, usesOf } from '@rolecall/resources/path-conflicts';
 import { flatMapAsync } from '../../async-arrays.ts';
 import { resourcesIn } from '../../content/blobs/resources-in.ts';
@@ -19,9 +20,6 @@ const isOffline = ({ planned }: InstanceState): boolean => planned?.outcome === 
 
 /** A custom kind may delete paths too. */
 const mayClear = ({ kind }: Change): boolean => kind === 'absent' || kind.includes('.');
-
-const restoresNothing = ({ action, differences }: Change): boolean =>
-  action === 'restore' && differences.some((it) => it.how === 'value' && it.to === 'nothing');
 
 /** A quick test, which saves reading the catalogs of most hosts. */
 export const mayDelete = (node: InstanceState): boolean =>

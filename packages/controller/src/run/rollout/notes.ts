@@ -20,12 +20,17 @@ export interface NoteContext {
   revisionOf(host: HostName): number | undefined;
 }
 
-/** Describes a use's rollout for the plan. */
-export function rolloutNotes({ rollout, deviations }: PlannedRollout, context: NoteContext): readonly string[] {
+/** Describes a use's rollout for the plan. `isRequested` is false if its settings are only the role's defaults. */
+export function rolloutNotes(
+  { rollout, deviations }: PlannedRollout,
+  context: NoteContext,
+  isRequested: boolean,
+): readonly string[] {
   const { run } = context;
   const members = run.instances.ofUse(rollout.use);
   const waits = calendarNotes(rollout, context);
-  if (rollout.batches.length === 0) return waits;
+  const isPlain = rollout.batches.length === 1 && rollout.soakMs === 0 && rollout.onFailure === 'stop';
+  if (rollout.batches.length === 0 || (isPlain && !isRequested)) return waits;
   const isProvisional = members.some(isDeferred);
   return [
     [summaryOf(rollout, members), ...deviations, ...(isProvisional ? [PROVISIONAL] : [])].join('; '),

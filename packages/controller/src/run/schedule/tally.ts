@@ -1,4 +1,4 @@
-import { sharedReasons } from '../../plan/changes/disturbance.ts';
+import { sharedReasons } from '@rolecall/protocol/service-change';
 import { isFirstStart } from '../state/first-start.ts';
 import type { InstanceState } from '../state/instance-state.ts';
 import {

@@ -44,6 +44,7 @@ const asNode = (node: PreparedInstance, applied: Sha256 | null): RunEventOf<'gra
   formerly: [...node.formerly],
   becomes: node.becomes,
   parts: [...node.parts],
+  ...(node.installed && { installed: true }),
   locks: [...node.locks],
   job: node.job,
   ...(node.step === undefined ? {} : { step: node.step.node }),

@@ -1,0 +1,64 @@
+// The CLI, its JSON documents and the web console all show this summary, so that they agree.
+
+import { partsOfInstance } from './id-parts.ts';
+import type { InstanceView, RunView } from './run-view.ts';
+import { type Risk, risksOf } from './summary/risks.ts';
+import { describeUse } from './summary/services.ts';
+import { usePlansOf } from './summary/use-plan.ts';
+
+export type { Risk };
+
+/** What a plan does to each service, and what is risky about it. */
+export interface PlanSummary {
+  readonly services: readonly { readonly use: string; readonly text: string }[];
+  /** The most serious come first. */
+  readonly risks: readonly Risk[];
+  /** True only if there are changes, and all of them are known to restart and remove nothing. */
+  readonly isHarmless: boolean;
+}
+
+export const HARMLESS = 'Nothing is restarted or removed.';
+
+/** The heading of each kind of risk, from the most to the least serious. */
+export const RISK_LABELS: Readonly<Record<Risk['kind'], string>> = {
+  removal: 'Removes',
+  downtime: 'Downtime',
+  restart: 'Restarts',
+  irreversible: 'Cannot be undone',
+  unknown: 'Not known yet',
+};
+
+const pointsOfNoReturn = ({ instances }: RunView): readonly Risk[] => [
+  ...new Map(
+    [...instances.values()].flatMap(({ instance, job, step, planned }) =>
+      step?.noReturn == null || planned?.outcome === 'ok'
+        ? []
+        : [
+            [
+              step.noReturn,
+              { kind: 'irreversible', use: job?.use ?? partsOfInstance(instance).use, text: step.noReturn },
+            ] as const,
+          ],
+    ),
+  ).values(),
+];
+
+/** Only its provider knows what a change of a custom kind does. */
+const isOpaque = ({ planned }: InstanceView): boolean =>
+  planned?.outcome === 'failed' || planned?.changes.some(({ kind }) => kind.includes('.')) === true;
+
+/** Summarizes the plan of a run. A recipe's steps already say what it does, so it gets only the risks. */
+export function summaryOf(run: RunView): PlanSummary {
+  const intent = run.created?.intent.is;
+  const plans = usePlansOf(run);
+  const services = (intent === 'recipe' ? [] : plans).flatMap((plan) => {
+    const text = describeUse(plan, intent === 'converge');
+    return text === undefined ? [] : [{ use: plan.use, text }];
+  });
+  const risks = [...pointsOfNoReturn(run), ...plans.flatMap(risksOf)];
+  return {
+    services,
+    risks: Object.keys(RISK_LABELS).flatMap((kind) => risks.filter((risk) => risk.kind === kind)),
+    isHarmless: services.length > 0 && risks.length === 0 && ![...run.instances.values()].some(isOpaque),
+  };
+}

@@ -1,0 +1,35 @@
+import type { Change } from './change.ts';
+
+type Differing = Pick<Change, 'differences'>;
+
+/** Returns a service's pending actions, from both planned and earlier changes, as `restart: KIND:KEY`. */
+export const pendingActionsIn = ({ differences }: Differing): readonly string[] =>
+  differences.flatMap((difference) =>
+    difference.how === 'value' && difference.property === 'owed' && Array.isArray(difference.from)
+      ? difference.from.map(String)
+      : [],
+  );
+
+export const hasPendingRestart = (change: Differing): boolean =>
+  pendingActionsIn(change).some((pending) => pending.startsWith('restart: '));
+
+/**
+ * Returns the resources in `togetherOn` that trigger a restart in these changes. `togetherOn` lists the resources, as
+ * `KIND:KEY`, for which a rolling restart is not possible.
+ */
+export const sharedReasons = (changes: readonly Differing[], togetherOn: readonly string[] = []): readonly string[] =>
+  togetherOn.filter((id) => changes.some((change) => pendingActionsIn(change).includes(`restart: ${id}`)));
+
+/** Returns what a change to a service does to its process. Enabling or masking it does nothing. */
+export function serviceActionOf(change: Change): 'start' | 'stop' | 'restart' | 'reload' | undefined {
+  if (change.action === 'keep') return undefined;
+  if (change.action === 'remove') return 'stop';
+  const running = change.differences.find(({ property }) => property === 'running');
+  if (running?.how === 'value') {
+    if (running.to === true) return 'start';
+    return running.from === true ? 'stop' : undefined;
+  }
+  if (change.action === 'create') return undefined;
+  if (hasPendingRestart(change)) return 'restart';
+  return pendingActionsIn(change).length > 0 ? 'reload' : undefined;
+}

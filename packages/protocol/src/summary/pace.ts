@@ -1,0 +1,34 @@
+import { ALL_AT_ONCE } from '../rollout-choices.ts';
+import type { InstanceView } from '../run-view.ts';
+import { sharedReasons } from '../service-change.ts';
+import { hostOf, type UsePlan } from './use-plan.ts';
+
+/** How a restart or a reboot moves through the hosts. */
+export interface Pace {
+  /** Whether other hosts of the use keep running meanwhile. */
+  readonly isRolling: boolean;
+  /** For example `one at a time`. Empty for a single host. */
+  readonly text: string;
+}
+
+const restartsTogether = ({ node, planned }: InstanceView): boolean =>
+  node?.together === true || sharedReasons(planned?.changes ?? [], node?.togetherOn).length > 0;
+
+const limitOf = ({ node, interrupts = [] }: InstanceView): number =>
+  Math.min(node?.maxUnavailable ?? ALL_AT_ONCE, ...interrupts.map(({ maxUnavailable }) => maxUnavailable));
+
+/** Returns how the scheduler will take turns among these members of a use. */
+export function paceOf({ members: all, decided, rollout }: UsePlan, members: readonly InstanceView[]): Pace {
+  // With --limit, only the decision still lists every member.
+  const size = Math.max(all.length, decided?.order.length ?? 0);
+  if (members.some(restartsTogether)) return { isRolling: false, text: members.length > 1 ? 'together' : '' };
+  const limit = members.reduce((highest, member) => Math.max(highest, limitOf(member)), 1);
+  const hosts = new Set(members.map(hostOf));
+  const batches = (rollout?.batches ?? []).map((batch) => batch.hosts.filter((host) => hosts.has(host)).length);
+  const largest = batches.reduce((highest, length) => Math.max(highest, length), 0) || members.length;
+  const atOnce = Math.min(limit, largest);
+  const isRolling = atOnce < size && (limit < ALL_AT_ONCE || atOnce < members.length);
+  if (members.length === 1) return { isRolling, text: '' };
+  if (atOnce === members.length) return { isRolling, text: 'all at once' };
+  return { isRolling, text: atOnce === 1 ? 'one at a time' : `up to ${atOnce} at a time` };
+}

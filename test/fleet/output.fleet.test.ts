@@ -1,0 +1,95 @@
+import { readFileSync, writeFileSync } from 'node:fs';
+import { dirname } from 'node:path';
+import { type ChangedSite, changedSite } from './harness/changed-site.ts';
+import { out } from './harness/fleet.ts';
+import { EXAMPLE, type RedisFleet, startRedisFleet } from './harness/redis-fleet.ts';
+
+/** What the Redis example's commands print. After a change in wording, review the snapshots and update them with `-u`. */
+let redis: RedisFleet;
+let site: ChangedSite;
+let lastRun = '';
+
+const edit = (from: string, to: string) => writeFileSync(site.path, readFileSync(site.path, 'utf8').replace(from, to));
+
+const withoutVariableParts = (text: string) =>
+  text
+    .replace(/\d{8}-\d{6}-\w{5}/g, 'RUN')
+    .replace(/ in [\d.]+ s/g, ' in N s')
+    .replace(/\b[0-9a-f]{8,64}\b/g, 'HASH')
+    .replace(/closes \d+ connections? from \d+ hosts?/g, 'closes N connections')
+    .replace(/\d{4}-\d\d-\d\d[T ][\d:.]+Z?/g, 'TIME');
+
+async function controller(...args: string[]) {
+  const done = await redis.fleet.cli([...args, '-y'], { folder: dirname(site.path), timeoutMs: 900_000 });
+  if (process.env.SHOW)
+    (await import('node:fs')).appendFileSync(
+      '/tmp/logs/show.txt',
+      `\n$ ${args.join(' ')}\n${done.stdout}--- stderr\n${done.stderr}`,
+    );
+  lastRun = /^run (\S+)/m.exec(done.stdout)?.[1] ?? '';
+  const plan = done.stdout.slice(0, done.stdout.search(/^Plan: /m)).split('\n');
+  expect(done.stderr).not.toMatch(/waits: |needs to run|probe passed/);
+  return { exitCode: done.exitCode, plan, output: withoutVariableParts(done.stdout), log: done.stderr };
+}
+
+beforeAll(async () => {
+  redis = await startRedisFleet();
+  site = changedSite(EXAMPLE);
+  // Pending updates depend on the mirror, and would show in the plan.
+  await Promise.all(redis.fleet.lab.hosts.map((host) => out(host, 'apt-get', '-y', '-q', 'upgrade')));
+}, 900_000);
+
+afterAll(async () => {
+  site?.[Symbol.dispose]();
+  await redis?.fleet.remove();
+}, 120_000);
+
+test('a first apply', async () => {
+  const { exitCode, plan, output, log } = await controller('apply', 'site.ts');
+  expect(output).toMatchSnapshot();
+  expect([exitCode, await redis.primary()]).toEqual([0, 'db-1']);
+  expect(plan.length).toBeLessThanOrEqual(30);
+  expect(log).not.toMatch(/rolecall-guard|\/usr\/local\/lib\/rolecall/);
+}, 900_000);
+
+test('a changed setting restarts the members in the order that the plan gives', async () => {
+  edit("'256MiB'", "'300MiB'");
+  const { exitCode, plan, output } = await controller('apply', 'site.ts');
+  expect(output).toMatchSnapshot();
+  expect(exitCode).toBe(0);
+  expect(plan.length).toBeLessThanOrEqual(12);
+  const starts = await redis.starts();
+  const hosts = redis.fleet.lab.hosts.map(({ name }, i) => ({ name, start: Number(starts[i]) }));
+  const order = hosts.toSorted((a, b) => a.start - b.start).map(({ name }) => name);
+  expect(plan[0]).toContain(`(${order.join(', then ')})`);
+}, 900_000);
+
+test('a rollback', async () => {
+  edit("'300MiB'", "'256MiB'");
+  const { exitCode, output } = await controller('rollback', lastRun);
+  expect(output).toMatchSnapshot();
+  expect(exitCode).toBe(0);
+}, 900_000);
+
+test('a failure', async () => {
+  const invalid = "settings: { 'maxmemory-samples': 'many' }, ";
+  edit('maxMemory:', `${invalid}maxMemory:`);
+  const { exitCode, output } = await controller('apply', 'site.ts');
+  edit(invalid, '');
+  expect(output).toMatchSnapshot();
+  expect(exitCode).toBe(4);
+}, 900_000);
+
+test('a restore', async () => {
+  await controller('backup', 'redis', '--site', 'site.ts');
+  const { exitCode, output } = await controller('restore', 'redis', '--site', 'site.ts', '--from', 'redis.rdb');
+  expect(output).toMatchSnapshot();
+  expect(exitCode).toBe(0);
+}, 900_000);
+
+test('a removal', async () => {
+  edit("prometheus.on(['db-1'], { scrape: [nodes.outputs, cache.outputs] });", 'void [prometheus, nodes, cache];');
+  const { exitCode, output } = await controller('apply', 'site.ts');
+  expect(output).toMatchSnapshot();
+  expect(exitCode).toBe(0);
+}, 900_000);
