@@ -3,6 +3,7 @@ import { bundleSite } from '@rolecall/compiler/bundle-site';
 import type { Answer, Ask, HealthReport, Input, RunEvent, RunId, Sha256 } from '@rolecall/protocol';
 import { runHandlers } from '../api/runs/handlers.ts';
 import type { Caller } from '../contract/handler.ts';
+import type { Pace } from '../run/drive/options.ts';
 import { openRuns } from '../store/runs/runs.ts';
 import { copyTo } from '../store/testing/for-tests.ts';
 import { Bed } from './bed.ts';
@@ -12,7 +13,7 @@ type Request = Partial<Input<'runs.start'>>;
 type HealthAsk = Extract<Ask, { readonly ask: 'health' }>;
 
 export interface SiteOptions {
-  readonly role?: 'static' | 'cluster' | 'migrating' | 'deferred';
+  readonly role?: 'static' | 'moving' | 'dependent' | 'cluster' | 'migrating' | 'deferred';
   readonly rollout?: object;
   readonly motd?: boolean;
 }
@@ -37,10 +38,10 @@ export class RolloutBed extends Bed {
   readonly #pace = { ...PACE, proofMs: 1, patience: { othersMs: 60_000, lastMs: 60_000 }, now: () => this.now };
 
   /** Starts a test with release 1 on all hosts. */
-  async start(options: SiteOptions = {}): Promise<void> {
+  async start(options: SiteOptions = {}, pace: Partial<Pace> = {}): Promise<void> {
     this.now = Date.parse('2027-03-01T12:00Z');
     this.misbehave = () => undefined;
-    await this.begin({ pace: this.#pace });
+    await this.begin({ pace: { ...this.#pace, ...pace } });
     for (const [host, agent] of this.agents) agent.behaviour.answer = (ask) => this.#answer(host, ask);
     this.agent('a').prints = '1';
     await this.finish(await this.apply({ bundle: await this.site(1, options) }));

@@ -1,11 +1,11 @@
-import type { EvaluatorAnswer, HostName, InterruptedCluster, Interruption } from '@rolecall/protocol';
+import type { Ask, EvaluatorAnswer, HostName, InterruptedCluster, Interruption } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import { instanceId, partsOfInstance } from '@rolecall/protocol/id-parts';
 import { faultOf } from '../../fault.ts';
 import { type AppliedState, appliedStates, newestFirst } from '../../store/applied/applied-state.ts';
 import { cached } from '../cached.ts';
 import { decide } from '../decisions/decide.ts';
-import { probeOf } from '../decisions/probe.ts';
+import { probeOf, probeQueryOf } from '../decisions/probe.ts';
 import type { PlanDeps } from '../deps.ts';
 import { presentName, recordFor } from '../history/moved-names.ts';
 import { PastApplies, type PastApply } from '../history/past-applies.ts';
@@ -92,6 +92,18 @@ export class AppliedClusters {
       }
     }
     return { holds: true, why: '' };
+  }
+
+  /**
+   * Returns the query of a member's probe, in the version that was last applied to it. Null if there is none.
+   * @throws ControllerError if that version cannot be evaluated
+   */
+  async probeQuery(name: ClusterName, host: HostName): Promise<Ask | null> {
+    const [member] = await this.members(name, host);
+    if (member === undefined) return null;
+    const cluster = await this.#versionOf(name, member);
+    const { context, role } = cluster.use;
+    return probeQueryOf(this.#deps, cluster, { host, context, parts: role.has }, 'probe');
   }
 
   /** Returns the members of these clusters on a host, for draining or undraining them. */

@@ -90,6 +90,7 @@ export class RunDriver {
     this.#proofs = new Proofs((member, which) => this.#probe(member, which), {
       tell: (event) => options.log.append(jobOf(event.instance) === undefined ? event : { ...event, probe: 'done' }),
       limitMs: options.pace.proofMs,
+      rejectionMs: options.pace.rejectionMs,
     });
     this.#jobs = new JobWork({
       ...options,

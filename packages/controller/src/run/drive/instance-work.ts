@@ -1,18 +1,19 @@
-import type { EvaluatorAnswer, Stage } from '@rolecall/protocol';
+import { isDeepStrictEqual } from 'node:util';
+import type { Stage } from '@rolecall/protocol';
 import { diagnostic } from '@rolecall/protocol/diagnostic';
 import { instanceId } from '@rolecall/protocol/id-parts';
 import type { AppliedClusters } from '../../plan/availability/applied-clusters.ts';
-import { type PreparedInstance, probeOf, stageCatalog } from '../../plan/index.ts';
+import { type PreparedInstance, probeOf, probeQueryOf, stageCatalog } from '../../plan/index.ts';
 import { recordUnproven } from '../../store/applied/applied.ts';
 import { commit } from '../../store/core/commit.ts';
 import { downloadsOf } from '../state/downloads.ts';
 import type { InstanceState } from '../state/instance-state.ts';
 import { allowsDowntime } from '../state/intent.ts';
 import { awaitedInterruptions, drainsItself, progressOf } from '../state/interruptions.ts';
-import { probeNeed } from '../state/probe-need.ts';
+import { mayBeStarting, probeNeed } from '../state/probe-need.ts';
 import type { Work } from './dispatcher.ts';
 import type { DriverOptions } from './options.ts';
-import type { ProbeName } from './prover.ts';
+import type { ProbeAnswer, ProbeName } from './prover.ts';
 import { probeSideEffects } from './side-effects.ts';
 
 type Instances = ReadonlyMap<InstanceState['instance'], PreparedInstance>;
@@ -48,7 +49,7 @@ export class InstanceWork {
     return stageCatalog(planning, prepared, { ...own, carries }, stage, allowsDowntime(log.state));
   }
 
-  async probe(instance: InstanceState['instance'], which: ProbeName): Promise<EvaluatorAnswer<'judge'>> {
+  async probe(instance: InstanceState['instance'], which: ProbeName): Promise<ProbeAnswer> {
     const { planning, prepared, log } = this.#options;
     const own = this.#instances.get(instance);
     const node = which === 'clusterProbe' ? undefined : log.state.instances.get(instance);
@@ -60,11 +61,24 @@ export class InstanceWork {
     if (!others.holds) return others;
     const answer = await probeOf(planning, prepared, own, which);
     const onlyWarns = node !== undefined && awaited.length === 0 && probeNeed(log.state, node) === 'advisory';
-    if (answer.holds || !onlyWarns) return answer;
+    if (answer.holds) return answer;
+    if (!onlyWarns) {
+      const isLasting = node !== undefined && answer.rejectedWith !== undefined && (await this.#shouldPass(node, own));
+      return isLasting ? { ...answer, lastingStatus: answer.rejectedWith } : answer;
+    }
     return {
       holds: true,
       why: diagnostic('unhealthy_after_change', `the health check failed right after the change: ${answer.why}`),
     };
+  }
+
+  /** Whether the same probe passed after the last apply, and nothing has restarted that it could be waiting for. */
+  async #shouldPass(node: InstanceState, own: PreparedInstance): Promise<boolean> {
+    const { planning, prepared, log } = this.#options;
+    if (mayBeStarting(log.state, node)) return false;
+    const name = { site: prepared.site.name, use: node.use };
+    const before = await this.#clusters.probeQuery(name, node.host).catch(() => null);
+    return before !== null && isDeepStrictEqual(before, await probeQueryOf(planning, prepared, own, 'probe'));
   }
 
   /**

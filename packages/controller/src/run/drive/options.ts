@@ -23,6 +23,8 @@ export interface Pace {
   readonly patience: OfflineTimeouts;
   /** Health check timeout for one instance, in milliseconds. */
   readonly proofMs: number;
+  /** Overrides how long a probe that a server plainly rejects is retried, in milliseconds. */
+  readonly rejectionMs?: number;
   /** How long an instance waits before the reason is logged, in milliseconds. */
   readonly momentMs: number;
   /** The clock for soaks and maintenance windows, in milliseconds since the epoch. Defaults to the system's. */

@@ -85,6 +85,15 @@ describe('waitUntilHealthy', () => {
     expect(await waitUntilHealthy(own, again, { ...reportingTo([]), limitMs: 300 })).toBe('copies');
   });
 
+  test.each([
+    ['sets a timeout', { ...own, limitMs: 60_000 }, undefined],
+    ['reports progress', own, 1],
+  ])('keeps retrying a rejected request if the role %s', async (_, proof, done) => {
+    let rounds = 0;
+    const probe: Probe = async () => ({ holds: ++rounds > 2, why: '', done, lastingStatus: 404 });
+    expect(await waitUntilHealthy(proof, probe, { ...reportingTo([]), rejectionMs: 0 })).toBeUndefined();
+  });
+
   test('does not count the time that the host is offline', async () => {
     let rounds = 0;
     const probe: Probe = async () => ({ holds: ++rounds > 2, why: 'a is away' });

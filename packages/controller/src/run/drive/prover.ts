@@ -5,8 +5,13 @@ import { probePause } from './probe-pace.ts';
 
 export type ProbeName = 'probe' | 'clusterProbe' | 'sideEffects';
 
+export interface ProbeAnswer extends Readonly<EvaluatorAnswer<'judge'>> {
+  /** The HTTP status of a failure that waiting is unlikely to cure. */
+  readonly lastingStatus?: number | undefined;
+}
+
 /** Runs a probe once. */
-export type Probe = (instance: InstanceId, probe: ProbeName) => Promise<EvaluatorAnswer<'judge'>>;
+export type Probe = (instance: InstanceId, probe: ProbeName) => Promise<ProbeAnswer>;
 
 export interface Proof {
   readonly instance: InstanceId;
@@ -27,10 +32,14 @@ export interface Proving {
   isAway(): boolean;
   readonly abort: AbortSignal;
   readonly limitMs?: number;
+  /** How long the same `lastingStatus` is retried, in milliseconds. */
+  readonly rejectionMs?: number | undefined;
 }
 
 /** How long a cluster may take to converge after a member restarts. Cassandra's ring delay alone is 30 s. */
 export const PROOF_MS = 120_000;
+/** Long enough for a server to notice a changed file, or for a short cache to expire. */
+const REJECTION_MS = 15_000;
 /** A probe that is making progress changes its reason every time, so it is reported at this interval. */
 const PROGRESS_REPORT_MS = 15_000;
 
@@ -50,6 +59,7 @@ interface FailingMember {
   readonly member: InstanceId;
   readonly why: string;
   readonly done?: number | undefined;
+  readonly lastingStatus?: number | undefined;
 }
 
 /**
@@ -59,13 +69,15 @@ interface FailingMember {
 export async function waitUntilHealthy(
   proof: Proof,
   probe: Probe,
-  { tell, isAway, abort, limitMs: defaultLimitMs = PROOF_MS }: Proving,
+  { tell, isAway, abort, limitMs: defaultLimitMs = PROOF_MS, rejectionMs = REJECTION_MS }: Proving,
 ): Promise<string | undefined> {
   const limitMs = proof.limitMs ?? defaultLimitMs;
   let spent = 0;
   let counted = performance.now();
   /** Each member's best progress so far. Only a new maximum counts, so a member that keeps restarting times out. */
   const reached = new Map<InstanceId, number>();
+  /** The status that the last attempts all returned, and the value of `spent` at the first of them. */
+  let rejection: { readonly status: number; readonly since: number } | undefined;
   const { instance } = proof;
   if (proof.sideEffects) return poll([instance], 'sideEffects');
   if (proof.own) {
@@ -97,6 +109,7 @@ export async function waitUntilHealthy(
         reportedAt = counted;
       }
       if (spent > limitMs) return why;
+      if (isRejected(failing)) return `${why}; it passed before this change, and nothing was restarted`;
       const pause = probePause({ failures, elapsedMs: counted - began, probeMs: counted - probedAt, fleetProbes });
       await pauseFor(pause * (0.75 + Math.random() / 2), undefined, { signal: abort }).catch(() => undefined);
       updateElapsed();
@@ -118,15 +131,22 @@ export async function waitUntilHealthy(
     return true;
   }
 
+  /** Whether the same status has lasted too long. A role that sets a timeout or reports progress gets all of its time. */
+  function isRejected({ lastingStatus: status, done }: FailingMember): boolean {
+    if (status === undefined || done !== undefined || proof.limitMs !== undefined) rejection = undefined;
+    else if (rejection?.status !== status) rejection = { status, since: spent };
+    return rejection !== undefined && spent - rejection.since > rejectionMs;
+  }
+
   async function firstThatFails(
     members: readonly InstanceId[],
     which: ProbeName,
     notes: Map<string, DiagnosticText>,
   ): Promise<FailingMember | undefined> {
     for (const member of members) {
-      const { holds, why, done } = await probe(member, which);
+      const { holds, why, done, lastingStatus } = await probe(member, which);
       const message = member === instance ? why : `${member}: ${why}`;
-      if (!holds) return { member, why: message, done };
+      if (!holds) return { member, why: message, done, lastingStatus };
       // Report identical warnings from several members only once.
       if (why !== '' && !notes.has(why)) notes.set(why, withDefaultCode('role_warning', message));
     }

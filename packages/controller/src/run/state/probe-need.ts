@@ -1,4 +1,6 @@
+import { partsOfInstance } from '@rolecall/protocol/id-parts';
 import type { InstanceState } from './instance-state.ts';
+import { wasTouched } from './instance-status.ts';
 import { patchIn } from './intent.ts';
 import type { RunState } from './state.ts';
 
@@ -28,4 +30,22 @@ export function probeNeed(run: RunState, instance: InstanceState): 'required' | 
   if (gone || step !== undefined || parts.includes('clusterProbe')) return 'none';
   // A change can break a service without restarting it, and a rollout must not pass that on to the next batch.
   return batch !== null && !mayHoldServiceBack(instance) ? 'required' : 'advisory';
+}
+
+/** A job or a command may restart anything without announcing it. */
+const mayHaveRestarted = (node: InstanceState): boolean => wasRestarted(node) || wasTouched(node) || node.begun;
+
+/** Whether an instance may be waiting for a start: its own, one on its host, or that of a direct or indirect dependency. */
+export function mayBeStarting(run: RunState, instance: InstanceState): boolean {
+  if (patchIn(run) !== undefined || instance.step !== undefined) return true;
+  if (run.instances.onHost(instance.host).some(mayHaveRestarted)) return true;
+  const ownJobs = run.instances.ofWhole(instance.use).filter(({ job }) => job !== null);
+  const uses = new Set(instance.after.map((id) => partsOfInstance(id).use));
+  // Iterating a Set also visits entries that are added during the loop.
+  for (const use of uses) {
+    const nodes = run.instances.ofWhole(use);
+    if (nodes.some(mayHaveRestarted)) return true;
+    for (const id of nodes.flatMap(({ after }) => after)) uses.add(partsOfInstance(id).use);
+  }
+  return ownJobs.some(mayHaveRestarted);
 }

@@ -12,15 +12,20 @@ function resources({ params: { release } }: { readonly params: z.output<typeof p
   ];
 }
 
+const page = ({ params: { release } }: { readonly params: z.output<typeof params> }) => [
+  file('/var/www/index.html', { content: `release ${release}` }),
+];
+
 const probe = () => ask.http('http://127.0.0.1:8080/');
 
 const ROLES = {
   plain: defineRole({ name: 'shop', params, resources, probe }),
-  static: defineRole({
+  static: defineRole({ name: 'shop', params, resources: page, probe }),
+  moving: defineRole({
     name: 'shop',
     params,
-    resources: ({ params: { release } }) => [file('/var/www/index.html', { content: `release ${release}` })],
-    probe,
+    resources: page,
+    probe: ({ params: { release } }) => ask.http(`http://127.0.0.1:8080/${release}`),
   }),
   cluster: defineRole({
     name: 'shop',
@@ -44,6 +49,9 @@ const ROLES = {
   }),
 };
 
+const backend = defineRole({ name: 'backend', params, resources });
+const proxy = defineRole({ name: 'proxy', resources: () => [file('/etc/proxy', { content: '' })] });
+
 const motd = defineRole({
   name: 'motd',
   params,
@@ -64,7 +72,7 @@ export default defineSite({
   name: 'rollout',
   parameters: z.object({
     release: z.number(),
-    role: z.enum(['plain', 'static', 'cluster', 'migrating', 'deferred']).default('plain'),
+    role: z.enum(['plain', 'static', 'moving', 'dependent', 'cluster', 'migrating', 'deferred']).default('plain'),
     /** The use's settings, as JSON after a colon. */
     rollout: z.string().default(':{}'),
     motd: z.boolean().default(false),
@@ -75,6 +83,12 @@ export default defineSite({
     const settings = JSON.parse(rollout.slice(1)) as RolloutInput;
     const hosts = ['a', 'b', 'c', 'd'];
     if (role === 'deferred') ROLES.plain.on(hosts, { release: build.on('a', { release }).jobs.build.outputs });
+    else if (role === 'dependent')
+      ROLES.static.on(
+        ['a', 'b'],
+        { release },
+        { after: [proxy.on('c', {}, { after: [backend.on('d', { release })] })] },
+      );
     else ROLES[role].on(hosts, { release }, { after, rollout: settings });
   },
 });
