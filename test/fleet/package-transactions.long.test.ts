@@ -119,7 +119,7 @@ test('a plan shows a declared package that is marked as automatically installed'
   await sh('apt-mark auto web-lib');
   const planned = await cli('plan', siteWith(''));
   await sh('apt-mark manual web-lib');
-  expect(planned.output).toMatch(/~ package web-lib.*\n?.*automatically installed/);
+  expect(planned.output).toMatch(/~ package web-lib.*\n?.*mark as manually installed/);
 });
 
 test('if the mirror has moved on, a saved plan stops, and an ordinary apply names the real version', async () => {

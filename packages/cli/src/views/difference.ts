@@ -1,5 +1,6 @@
 import type { Difference, Json } from '@rolecall/protocol';
 import { transactionIn, transactionLines } from '@rolecall/protocol/package-transaction';
+import { isStatement } from '@rolecall/protocol/shown-differences';
 import { printable } from './printable.ts';
 import type { Style } from './style.ts';
 
@@ -19,6 +20,7 @@ export function describeDifference(difference: Difference, style: Style, full: b
       return [`${name}: ${show(difference.from)} → ${show(difference.to)}`];
     case 'text': {
       const lines = difference.diff.split('\n').filter((line) => line !== '');
+      if (isStatement(difference)) return statementLines(name, lines.map(printable));
       if (difference.property === 'outdated') return outdated(lines, full, difference.cut);
       if (!full) return [`${name}: ${countLines(lines)} (use --diff to show)`];
       const cut = difference.cut ? [style.dim('… truncated at 16 KiB')] : [];
@@ -26,6 +28,9 @@ export function describeDifference(difference: Difference, style: Style, full: b
     }
   }
 }
+
+const statementLines = (name: string, lines: readonly string[]): readonly string[] =>
+  lines.length === 1 ? [`${name}: ${lines[0]}`] : [`${name}:`, ...lines.map((line) => `  ${line}`)];
 
 /** Formats a pending action such as `restart: file:/etc/x` as "restart, because file:/etc/x changed". */
 const describePendingAction = (entry: Json): string => {
