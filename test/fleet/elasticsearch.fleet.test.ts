@@ -84,7 +84,7 @@ describe('the elasticsearch example on three hosts', () => {
     [
       'a heap larger than memory',
       ["heap: '1GiB'", "heap: '31GiB'"],
-      /heap: 33\.3 GB; expected: at most .* \(memory \/ 2\)/,
+      /heap: 31 GiB; expected: at most .* \(memory \/ 2\)/,
     ],
     ['a heap that the JVM cannot use', ["heap: '1GiB'", "heap: '64GiB'"], /31 GiB/],
     [

@@ -1,6 +1,6 @@
 import type { HostName } from '@rolecall/protocol';
 import { bytes } from '@rolecall/roles';
-import { showBytes } from './amounts.ts';
+import { inUnitsOf } from './amounts.ts';
 import { missingFact } from './not-measured.ts';
 import { partsOf, requiredCpus, requiredSize, sumOf } from './required-size.ts';
 import { type Check, type Found, factOf, hostsOf, placeOf, type Subject, usesOn, valueAt } from './subject.ts';
@@ -57,14 +57,15 @@ function tooLittleMemory(subject: Subject, host: HostName, available: number): F
   }));
   const wanted = sumOf(parts);
   if (available >= wanted) return [];
+  const show = inUnitsOf(wanted);
   return [
     {
       code: 'memory_short',
       host,
       what: 'memory',
-      measured: showBytes(available),
-      wanted: `${showBytes(wanted)} for ${partsOf(parts, showBytes)}`,
-      todo: `give ${host} ${showBytes(wanted)} of memory, or assign fewer roles to it`,
+      measured: show(available),
+      wanted: `${show(wanted)} for ${partsOf(parts, (amount) => inUnitsOf(amount)(amount))}`,
+      todo: `give ${host} ${show(wanted)} of memory, or assign fewer roles to it`,
       at: placeOf(subject, host),
     },
   ];
@@ -75,15 +76,16 @@ function tooLarge(subject: Subject, host: HostName, available: number): Found[] 
     const rule = role.needs.memoryFor;
     const size = rule === undefined ? undefined : bytes.safeParse(valueAt(params, rule.param)).data;
     if (rule === undefined || size === undefined || size * rule.times <= available) return [];
+    const show = inUnitsOf(size);
     return [
       {
         code: 'parameter_too_large',
         host,
         use,
         what: rule.param,
-        measured: showBytes(size),
-        wanted: `at most ${showBytes(available / rule.times)} (memory / ${rule.times})`,
-        todo: `reduce ${rule.param} of ${use}, or give ${host} ${showBytes(size * rule.times)} of memory`,
+        measured: show(size),
+        wanted: `at most ${show(available / rule.times)} (memory / ${rule.times})`,
+        todo: `reduce ${rule.param} of ${use}, or give ${host} ${show(size * rule.times)} of memory`,
         at: document.source,
       },
     ];
