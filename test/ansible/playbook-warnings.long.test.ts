@@ -32,3 +32,21 @@ test("--fail-on-warning stops a playbook for the converter's warnings and for th
   fleet.host('web-1').warnings = [];
   expect(await apply('name: greet')).toMatchObject({ code: 0 });
 });
+
+test('a plan announces the conversion, and cites the YAML of each task', async () => {
+  const copy = (path: string) => `copy: {dest: ${path}, content: Hello, mode: '0644'}`;
+  writeFiles(fleet.live.folder, {
+    hosts: 'web-1 ansible_user=root\n',
+    'plays/web.yml': `- hosts: all\n  roles: [shop]\n  tasks:\n    - ${copy('/etc/a')}\n    - import_tasks: more.yml\n`,
+    'plays/more.yml': `# See (web.yml:1)\n- name: Write b (again)\n  ${copy('/etc/b')}\n`,
+    'plays/roles/shop/tasks/main.yml': `- ${copy('/etc/c')}\n- ${copy('/etc/d')}\n`,
+  });
+  const { stdout, stderr } = await fleet.run('plan', 'plays/web.yml', '-i', 'hosts');
+  expect(stderr).toMatch(/^Converting plays\/web\.yml…\n/);
+  expect(stdout.match(/\/etc\/[a-d] .*/g)).toEqual([
+    '/etc/c  plays/roles/shop/tasks/main.yml:1:1',
+    '/etc/d  plays/roles/shop/tasks/main.yml:2:1',
+    '/etc/a  plays/web.yml:4:1',
+    '/etc/b  plays/more.yml:2:1',
+  ]);
+});

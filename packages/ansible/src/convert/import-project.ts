@@ -10,6 +10,7 @@ import { convertInto, type ImportedRole, type ImportOptions } from './import-rol
 import { type AnsibleCall, type LoadedProject, loadProject } from './load-project.ts';
 import { LocalReads } from './local-reads.ts';
 import { LookupRecorder } from './lookup-recorder.ts';
+import { writeOrigins } from './origins.ts';
 import { type PackedModule, packModules } from './own-modules.ts';
 import { replacePasswordLookups } from './password-variables.ts';
 import { sharedFacts, valuesOf, withPlan } from './plan-host-tasks.ts';
@@ -149,12 +150,10 @@ class ProjectImport {
         );
     writeFileSync(join(into, 'site.ts'), writeSite({ ...site, ...direct, left, tags, plays: this.#plays }));
     const roles = [...this.#plays.map(({ converted }) => converted), ...this.#convertedRoles.values()];
-    const findings = findingsOf(roles, {
-      left: this.#left,
-      differences: this.#differences,
-      warnings: project.warnings,
-    });
+    const { warnings } = project;
+    const findings = findingsOf(roles, { left: this.#left, differences: this.#differences, warnings });
     writeReport(into, roles, findings);
+    if (direct) writeOrigins(into, folder, this.#plays, [...this.#convertedRoles.keys()]);
     return { roles, findings, secrets, hosts, newPasswords: this.#secrets.newPasswords };
   }
 

@@ -54,6 +54,7 @@ export async function runPlaybook<Options extends PlaybookOptions>(
   const listHosts = async () => openClient(context).call('hosts.list', {});
   const convert = (hostTasks?: readonly string[]) =>
     convertPlaybook(playbook, { ...options, inventoryArgs }, vaultIds, listHosts, hostTasks);
+  stderr.write(`Converting ${printable(playbook)}…\n`);
   const converted = await convert().catch((error: unknown) => {
     if (error instanceof UnreadableFile) return error;
     throw error;
