@@ -101,3 +101,15 @@ export default defineSite({
   expect(agent('a').read('file:/etc/db')).toContain('version 2');
   expect((await fleet.run('runs', 'show')).stdout).toContain('Parameters: version=2');
 }, 240_000);
+
+test('sites lists a site that is not followed, from its first apply until it is destroyed', async () => {
+  const none = 'No site is applied or followed.\n';
+  await fleet.run('plan', site);
+  expect((await fleet.run('sites')).stdout).toBe(none);
+  const run = await apply();
+  expect((await fleet.run('sites')).stdout).toMatch(new RegExp(`^SITE .*\\nshop +${run} .* changed `));
+  const { stdout } = await fleet.run('sites', '--json');
+  expect(JSON.parse(stdout)).toMatchObject({ sites: [], applied: [{ site: 'shop' }] });
+  await fleet.run('destroy', site, '-y');
+  expect((await fleet.run('sites')).stdout).toBe(none);
+});

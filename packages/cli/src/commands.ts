@@ -40,7 +40,7 @@ export const commands: readonly Listed[] = [
     },
     {
       name: 'sites',
-      summary: "list a site's versions, and follow git branches",
+      summary: 'list sites and their versions, and follow git branches',
       load: () => import('./commands/sites.ts'),
     },
     { name: 'runbook', summary: 'run a procedure that a site defines', load: () => import('./commands/runbook.ts') },

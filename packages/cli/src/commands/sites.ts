@@ -1,5 +1,5 @@
 import { basename } from 'node:path';
-import type { FollowedSite, SecretName } from '@rolecall/protocol';
+import type { SecretName } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import { readSavedText } from '@rolecall/protocol/saved-text';
 import { splitList, tokenGrants } from '@rolecall/protocol/token-grants';
@@ -11,8 +11,7 @@ import { openClient } from '../open.ts';
 import { durationWithin } from '../options/duration.ts';
 import { mergeSiteParameters, type ParameterOptions, parameterOptions } from '../options/site-parameters.ts';
 import { defineHistory } from '../site-history.ts';
-import { printable } from '../views/printable.ts';
-import { table } from '../views/table.ts';
+import { type Sites, sitesText } from '../views/sites-text.ts';
 
 interface Options extends ParameterOptions {
   readonly branch: string;
@@ -30,14 +29,16 @@ interface Options extends ParameterOptions {
   readonly certificates?: string[];
 }
 
-/** `controller sites [history SITE|follow URL|sync NAME|unfollow NAME]`: lists versions, and has the controller apply git branches. */
+/** `controller sites [history SITE|follow URL|sync NAME|unfollow NAME]`: lists sites and versions, and has the controller apply git branches. */
 export const define: Define = (command, context) => {
   listing(command, context, {
-    ask: (client) => client.call('git.list', {}),
-    document: (sites) => ({ schema: 'rolecall/followed-sites/1', sites }),
-    text: (sites) =>
-      table(['NAME', 'REPOSITORY', 'BRANCH', 'COMMIT', 'STATE', 'RUN'], sites.map(asRow)) +
-      sites.flatMap(errorLines).join(''),
+    ask: async (client): Promise<Sites> => {
+      const [followed, all] = await Promise.all([client.call('git.list', {}), client.call('sites.list', {})]);
+      // A site that was only planned, or has been destroyed, has no drift status.
+      return { followed, applied: all.filter(({ drift, failed }) => drift !== null || failed !== undefined) };
+    },
+    document: ({ followed, applied }) => ({ schema: 'rolecall/followed-sites/1', sites: followed, applied }),
+    text: sitesText,
   });
   defineHistory(command, context);
   parameterOptions(command.command('follow <url>'))
@@ -107,17 +108,3 @@ async function follow(context: Context, url: string, options: Options): Promise<
     pasteable(`following ${name} as the operator ${operator}; for the result, run: controller sites --watch\n`),
   );
 }
-
-const asRow = ({ name, url, branch, head, fetchError, paused }: FollowedSite): string[] => [
-  name,
-  url,
-  branch,
-  head?.commit.slice(0, 12) ?? '',
-  paused ? 'paused' : fetchError === undefined ? (head?.state ?? 'fetching') : 'fetch-failed',
-  head?.run ?? head?.plan ?? '',
-];
-
-const errorLines = ({ name, fetchError, head }: FollowedSite): string[] =>
-  [fetchError, head?.error, head?.why].flatMap((error) =>
-    error === undefined ? [] : `${name}: ${printable(error)}\n`,
-  );
