@@ -53,6 +53,22 @@ test('an apply prints each warning once', async () => {
   expect(stdout).toContain(COLD_TEXT);
 });
 
+test('an automatic rollback does not repeat the warnings of its apply', async () => {
+  const role = "rollout: { onFailure: 'rollback' },";
+  site({ role });
+  await fleet.run('apply', '-y');
+  const host = fleet.host('web-1');
+  host.warnings = [COLD];
+  host.agent.behaviour.interrupt = () => {
+    host.agent.behaviour.interrupt = undefined;
+    return { after: 1, outcome: 'failed' };
+  };
+  site({ role, resources: "file('/etc/issue', { content: '' })" });
+  const { stdout, stderr } = await fleet.run('apply', '-y');
+  expect(stdout).toContain('rolling back automatically');
+  expect((stdout + stderr).match(/\[shop\.cold\]/g)).toHaveLength(1);
+});
+
 test('--fail-on-warning fails a plan, and stops an apply before it starts', async () => {
   fleet.host('web-1').warnings = [COLD];
   site();
