@@ -37,13 +37,6 @@ const getField = (name: string, path: string): Promise<string> => inShop('get', 
 const lastRun = async (): Promise<string> =>
   (await cluster.cli('runs', '-n', '1')).stdout.split('\n')[1]?.split(' ')[0] ?? '';
 
-test('applies no object until an admin has admitted the pack', async () => {
-  const refused = await failed();
-  const [pack = ''] = /[0-9a-f]{64}/.exec(refused) ?? [];
-  expect(refused).toContain(`controller packs trust ${pack}`);
-  expect((await cluster.cli('packs', 'trust', pack)).exitCode).toBe(0);
-});
-
 test('applies all objects in order, waiting for each to be ready', async () => {
   await apply();
   expect(await getField('deployment/web', '.status.availableReplicas')).toBe('1');
@@ -216,8 +209,6 @@ describe('a Helm release', () => {
       ['0'.repeat(64), await cluster.chart('1.4.0')],
       ["'1.3.0'", "'1.4.0'"],
     ];
-    const { stderr } = await applied(old);
-    await cluster.cli('packs', 'trust', /from pack ([0-9a-f]{64})/.exec(stderr)?.[1] ?? '');
   }, 300_000);
 
   test("is installed from the controller's archive, is idempotent and can be upgraded", async () => {

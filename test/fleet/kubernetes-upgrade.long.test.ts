@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { artifact } from '../artifacts/artifact.ts';
 import { changedSite } from './harness/changed-site.ts';
-import { addArtifacts, applySite, succeed } from './harness/commands.ts';
+import { addArtifacts, applySite } from './harness/commands.ts';
 import { type Fleet, out, until } from './harness/fleet.ts';
 import { addChart, importShell, installHelm, SITES } from './harness/kube-objects-fleet.ts';
 import { callsFrom, startCaller } from './harness/kubernetes-caller.ts';
@@ -116,9 +116,6 @@ test.each([
     const replicas = () => kubernetes.kubectl('get', 'deployment', 'chart', '-o', 'jsonpath={.status.readyReplicas}');
 
     using one = changedSite(join(SITES, 'charts.ts'), ...chart);
-    const refused = await fleet.cli(['plan', one.path]);
-    const pack = /packs trust ([0-9a-f]{64})/.exec(`${refused.stdout}${refused.stderr}`)?.[1];
-    if (pack !== undefined) await succeed(fleet, ['packs', 'trust', pack]);
     await applySite(fleet, one.path);
     expect(JSON.parse(await helm('list -o json'))).toMatchObject([{ name: 'chart', status: 'deployed' }]);
     expect(await replicas()).toBe('1');

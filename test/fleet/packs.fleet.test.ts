@@ -30,20 +30,13 @@ async function done(...args: string[]): Promise<string> {
 const lastRun = async (): Promise<string> => (await done('runs', '-n', '1')).split('\n')[1]?.split(' ')[0] ?? '';
 const packIn = (text: string): string => /[0-9a-f]{64}/.exec(text)?.[0] ?? '';
 
-test("a role's own kind reaches a host only after an admin admits its pack", async () => {
-  const refused = await cli('apply', site('yes'), '-y');
-  const pack = packIn(refused.stderr);
-  expect(refused.exitCode).toBe(1);
-  expect(refused.stderr).toContain(
-    `role debconf uses kind debconf.answer from pack ${pack}, which has not been approved by an admin`,
-  );
-  expect(refused.stderr).toContain(`controller packs trust ${pack}`);
-  expect(await answers()).toBe('');
+test("a bundled role's kind reaches a host once an admin's plan has trusted its pack", async () => {
   expect(await files()).toBe('');
-
+  const { stdout, stderr } = await cli('plan', site('yes'));
+  expect(stderr).toContain('Trusted the pack for debconf.answer');
+  expect(stdout).toContain('+ debconf.answer tiny/setuid');
+  const pack = packIn(await done('packs', 'list'));
   expect(await done('packs', 'show', pack)).toContain('debconf-set-selections');
-  await done('packs', 'trust', pack);
-  expect(await done('plan', site('yes'))).toContain('+ debconf.answer tiny/setuid');
   await done('apply', site('yes'), '-y');
   expect(await answers()).toContain('* tiny/setuid: true');
   expect(await sh('cat /var/cache/debconf/passwords.dat')).toMatch(/Name: tiny\/password\n(.*\n)*Value: \S{24}/);

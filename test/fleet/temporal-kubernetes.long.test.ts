@@ -29,9 +29,6 @@ test('a service moves from a host into the cluster and keeps its workflows', asy
   await temporal.makeNamespace(host);
   await temporal.begin(host, 'order-1');
 
-  const refused = await temporal.cli('kubernetes', 'plan').catch(String);
-  const [pack = ''] = /[0-9a-f]{64}(?=, which has not been approved)/.exec(`${refused}`) ?? [];
-  expect((await cluster.cli('packs', 'trust', pack)).exitCode).toBe(0);
   await temporal.cli('kubernetes', 'apply', '-y');
   const pods = await cluster.kubectl(
     ...['--namespace=temporal', 'get', 'pods', '--selector=app.kubernetes.io/component=frontend'],

@@ -1,7 +1,7 @@
-import { ansibleKinds } from '@rolecall/ansible/kinds';
 import { packHashOf } from '@rolecall/compiler/pack-hash';
 import type { Client } from './client/client.ts';
 import type { Context } from './context.ts';
+import { shippedKinds } from './shipped-kinds.ts';
 
 /**
  * Trusts the undecided packs that are identical to this installation's own, if the operator may trust packs. An admin who
@@ -13,7 +13,7 @@ export async function trustShippedPacks(client: Client, { stderr }: Context): Pr
     // An upgrade changes a pack's hash, which must not undo its revocation.
     const revoked = packs.filter(({ state }) => state === 'revoked').map(({ kind }) => kind);
     const undecided = packs.filter(({ state, kind }) => state === 'asked' && !revoked.includes(kind));
-    const kinds = ansibleKinds.filter(({ kind }) => undecided.some((row) => row.kind === kind));
+    const kinds = (await shippedKinds()).filter(({ kind }) => undecided.some((row) => row.kind === kind));
     const hashes = await Promise.all(kinds.map(packHashOf));
     const shipped = undecided.filter(({ pack }) => hashes.includes(pack));
     for (const { pack, kind } of shipped) {

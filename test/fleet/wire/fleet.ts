@@ -59,12 +59,8 @@ async function prepareController(fleet: Fleet, site: string): Promise<void> {
   await succeed(fleet, ['secrets', 'set', 'minio/access-key'], { input: 'the-user-of-this-test' });
   await succeed(fleet, ['secrets', 'set', 'minio/secret-key'], { input: 'a-key-of-this-test' });
   await renewCertificate(fleet);
-  for (const kind of ['kubernetes.object', 'kubernetes.release']) {
-    const { stderr } = await fleet.cli(['plan', site], { timeoutMs: 600_000 });
-    const [, pack] = /packs trust ([0-9a-f]{64})/.exec(stderr) ?? [];
-    if (pack === undefined) throw new Error(`the plan did not name the pack of ${kind}:\n${stderr}`);
-    await succeed(fleet, ['packs', 'trust', pack]);
-  }
+  // This trusts the bundled packs. The plan itself need not succeed yet.
+  await fleet.cli(['plan', site], { timeoutMs: 600_000 });
 }
 
 function clusterOf(control: LabHost): Pick<WireFleet, 'kubectl' | 'startClient' | 'request'> {

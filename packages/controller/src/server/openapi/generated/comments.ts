@@ -1031,6 +1031,7 @@ export const COMMENTS: Readonly<Record<string, string>> = {
   "RunEvent/graph/instances/gone": "True if the site no longer declares the instance, so its resources are removed.",
   "RunEvent/graph/instances/formerly": "The instance's previous names.",
   "RunEvent/graph/instances/becomes": "The catalog to record as applied on success, or null if nothing will remain.",
+  "RunEvent/graph/instances/installed": "Its role comes from a package, so the site's author did not write its resources.",
   "RunEvent/graph/instances/locks": "Locks to hold while the node runs, or during a change that may take it down.",
   "RunEvent/graph/instances/job": "Set if the node is a job rather than a role on a host.",
   "RunEvent/graph/instances/step": "Set if the node is a recipe step.",
