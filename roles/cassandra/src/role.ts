@@ -30,6 +30,7 @@ import { settingsInEffect, unverified } from './live-settings.ts';
 import { exporter } from './metrics.ts';
 import { type Params, params } from './params.ts';
 import * as at from './paths.ts';
+import { planSummary } from './plan-summary.ts';
 import * as text from './program-texts.ts';
 import { inspect, NODETOOL_MS, survey, task } from './programs.ts';
 import { rackdc, rackOf } from './racks.ts';
@@ -191,7 +192,11 @@ export const cassandra = defineRole({
     singleCopy: () =>
       ask.command(inspect('keyspaces'), { group: at.ACCOUNT, timeoutMs: NODETOOL_MS, parse: readSingleCopy }),
   },
-  decide: (view: Parameters<typeof decide>[0]): Decision => ({ ...decide(view), ...unverified(view.params) }),
+  decide: (view: Parameters<typeof decide>[0]): Decision => {
+    const decision = decide(view);
+    const summary = planSummary(decision, view.peers.length, view.record?.formed === true);
+    return { ...decision, ...unverified(view.params), planSummary: summary };
+  },
   order,
   frozen: ({ params: given, host }) => ({
     cluster: given.cluster,

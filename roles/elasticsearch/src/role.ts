@@ -28,6 +28,7 @@ import { readOverview, restartWarning } from './overview.ts';
 import { type Params, params } from './params.ts';
 import { passwordChecks } from './password.ts';
 import { ACCOUNT, DATA, DATA_LABEL, FOUNDING, LONGEST_MS, MEMBER_OF, MEMBER_SETTINGS, SEED_HOSTS } from './paths.ts';
+import { planSummary } from './plan-summary.ts';
 import { newPlugins } from './plugins.ts';
 import { askReadiness, readinessWarnings } from './readiness.ts';
 import { decommission, move, replace } from './recipes.ts';
@@ -150,6 +151,7 @@ export const elasticsearch = defineRole({
     return {
       ...decision,
       ...unverified(params),
+      planSummary: planSummary(decision, peers.length, record?.formed === true),
       ...(lacksManifests ? { lacksManifests } : {}),
       ...(adopts.length === 0 ? {} : { adopts, previous, unfinished }),
       ...(Object.keys(reinstalled).length === 0 ? {} : { reinstalled }),

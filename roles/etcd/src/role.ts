@@ -51,9 +51,10 @@ import {
   START_ASSISTANT,
   TLS,
 } from './paths.ts';
+import { planSummary } from './plan-summary.ts';
 import { decommission, move, replace, upgrade } from './recipes.ts';
 import { readFound } from './take-over.ts';
-import { checkEtcdHealth, decide, order } from './topology.ts';
+import { checkEtcdHealth, type Decision, decide, order } from './topology.ts';
 
 const HOUR_MS = 3_600_000;
 /** A generous limit, because the member script detects stalls itself. */
@@ -219,8 +220,8 @@ export const etcd = defineRole({
         parse: readFound,
       }),
   },
-  decide: ({ params, peers, record, answers }) =>
-    decide({
+  decide: ({ params, peers, record, answers }): Decision => {
+    const decision = decide({
       peers,
       record,
       answers,
@@ -230,7 +231,9 @@ export const etcd = defineRole({
         quota: params.quota,
         peerUrls: Object.fromEntries(peers.map((peer) => [peer.name, peerUrl(peer, params)])),
       },
-    }),
+    });
+    return { ...decision, planSummary: planSummary(decision, peers.length, record?.formed === true, answers.data) };
+  },
   order,
   // Stored in the site's record, so that they are enforced even if the cluster cannot be queried.
   frozen: ({ params, host }) => ({ token: params.token, 'name of the member': host.name, 'data folder': DATA }),

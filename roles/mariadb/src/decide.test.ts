@@ -93,3 +93,9 @@ test.each([
 ])('plans warn that backups lack a key file that %s names', (_, given, lines) => {
   expect(decision(given, false, ...lines).warnings).toEqual([expect.stringMatching(/\/etc\/keys.*backup_lacks_key/)]);
 });
+
+test('a plan calls the server new only if the host has neither a server nor data', () => {
+  expect(decision({}, false).planSummary).toEqual({ first: 'new server on db-1' });
+  for (const found of [HAND_MADE, ['has-data']])
+    expect(decision({}, false, ...found).planSummary).toEqual({ first: 'takes over the existing server on db-1' });
+});

@@ -26,6 +26,8 @@ export interface Decision {
   /** Additions to the server's AppArmor profile. Decisions that 0.2.0 recorded have none. */
   readonly profileRules?: readonly string[];
   readonly warnings: readonly DiagnosticText[];
+  /** What plans say about the use. */
+  readonly planSummary?: { readonly first?: string; readonly restart?: string };
 }
 
 export interface Server {
@@ -119,6 +121,9 @@ export function decide(
     isLost: ((hadData && !has('has-data')) || isReinstalled) && !params.replace.includes(host.name),
     restoreMarker: fact('restoring')?.join(' ') ?? null,
     writesManifests: has('manifests'),
+    planSummary: {
+      first: `${isNew && !has('has-data') ? 'new server' : 'takes over the existing server'} on ${host.name}`,
+    },
     profileRules: profileRules(
       params,
       data,

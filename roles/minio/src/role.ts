@@ -45,6 +45,7 @@ import {
   SHARED,
   STARTED_POOLS,
 } from './paths.ts';
+import { planSummary } from './plan-summary.ts';
 import { endpointsOf, lowestParity, parityOf, poolOf, poolsOf, urlOf } from './pools.ts';
 import { askWhole, cannot, replace } from './recipes.ts';
 import { checkOldHosts, findReplaced } from './replacement.ts';
@@ -146,6 +147,11 @@ export const minio = defineRole({
     ];
     return {
       ...decision,
+      planSummary: planSummary(
+        { ...decision, adopts, retires, deployments: answers.deployments },
+        peers.length,
+        isFormed,
+      ),
       ...(adopts.length === 0 ? {} : { adopts }),
       ...(Object.keys(retires).length === 0 ? {} : { retires }),
       ...(keepsClient.length > 0 && { keepsClient }),

@@ -96,3 +96,8 @@ test('a reinstalled system adopts the newest data on its old disk', () => {
   expect(() => decideFor(found, { version: 15 })).toThrow('has data of PostgreSQL 17');
   expect(() => decideFor(`${found}\ncluster 18 main 5432 /blank\nempty 18 main`)).toThrow('the empty cluster 18/main');
 });
+
+test('a plan tells a new server from a take-over', () => {
+  expect(decideFor('default 17').planSummary).toEqual({ first: 'new PostgreSQL 17 server on db-1' });
+  expect(decideFor(HAND_MADE).planSummary).toEqual({ first: 'takes over the PostgreSQL 15 server on db-1' });
+});

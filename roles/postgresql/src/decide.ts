@@ -26,6 +26,8 @@ export interface Decision extends Cluster {
   /** The cluster that has the data, if the site asks for a later major version. */
   readonly upgradeFrom: Cluster | null;
   readonly warnings: readonly DiagnosticText[];
+  /** What plans say about the use. */
+  readonly planSummary?: { readonly first?: string; readonly restart?: string };
 }
 
 const MIN_VERSION = 13;
@@ -127,6 +129,9 @@ export function decide(situation: Situation, answer: Answered<Found> | undefined
     hasDefaults: linesOf(found, 'createcluster').length > 0,
     isNew: existing === undefined && appliedOn.length === 0,
     isHalfRestored: has('restoring'),
+    planSummary: {
+      first: `${existing ? 'takes over the' : 'new'} PostgreSQL ${cluster.version} server on ${host.name}`,
+    },
     warnings: [
       ...switchWarnings(situation, found.flat()),
       ...(cluster.version <= 14 && target === undefined

@@ -29,3 +29,11 @@ test('the members admit a new host before their own turn', () => {
   expect(decision(FORMED, member, member, []).admitting).toEqual(['a', 'b']);
   expect(decision(FORMED, member, member, member).admitting).toEqual([]);
 });
+
+test('a plan names the primary, and does not call existing data new', () => {
+  expect(decision(null, [], [], []).planSummary).toEqual({ first: 'new cluster of 3; a is the primary' });
+  expect(decision(null, [], ['has-data', 'primary'], []).planSummary).toEqual({
+    first: 'takes over the existing cluster; b is the primary',
+  });
+  expect(decision(FORMED, ['has-data'], [], []).planSummary?.restart).toContain('hands over');
+});

@@ -24,10 +24,22 @@ export interface Decision {
   /** The existing members, while another host has yet to copy the data. */
   readonly admitting?: readonly string[];
   readonly warnings: readonly DiagnosticText[];
+  /** What plans say about the use. */
+  readonly planSummary?: { readonly first?: string; readonly restart?: string };
 }
 
 export const directoryOf = ({ use, params }: Pick<ClusterContext<Params>, 'use' | 'params'>): string =>
   params.directory ?? `/var/lib/postgresql/${use}`;
+
+/** Members are drained only once the cluster has formed. */
+function planSummary({ peers, record }: ClusterContext<Params>, creator: string | null, primary: string | null) {
+  const what = creator === null ? 'takes over the existing cluster' : `new cluster of ${peers.length}`;
+  const leader = creator ?? primary;
+  return {
+    first: leader === null ? what : `${what}; ${leader} is the primary`,
+    ...(record?.formed === true && { restart: 'the primary hands over before it restarts' }),
+  };
+}
 
 /** Decides from the lines that inspect.sh printed on each member. */
 export function decide(context: ClusterContext<Params>, answers: Answers<readonly string[]>): Decision {
@@ -44,12 +56,15 @@ export function decide(context: ClusterContext<Params>, answers: Answers<readonl
   const isEmpty = hostsWith('has-data').length === 0;
   if (record?.formed !== true && isEmpty && silent !== undefined)
     refuse(`cannot create ${context.use} until ${silent.name} has been inspected, because it may have data`);
+  const creator =
+    isEmpty && record?.formed !== true && hostsWith('was-member').length === 0 ? bootstrapNode(peers).name : null;
+  const primary = hostsWith('primary')[0] ?? null;
   return {
     data: `${directoryOf(context)}/data`,
     port: params.port,
-    creator:
-      isEmpty && record?.formed !== true && hostsWith('was-member').length === 0 ? bootstrapNode(peers).name : null,
-    primary: hostsWith('primary')[0] ?? null,
+    creator,
+    primary,
+    planSummary: planSummary(context, creator, primary),
     isLost: isEmpty && silent === undefined && (record?.formed === true || hostsWith('was-member').length > 0),
     isHalfRestored: hostsWith('restoring').length > 0,
     admitting: hostsWith('has-data').length < found.length ? hostsWith('was-member') : [],

@@ -16,3 +16,8 @@ test.each([
 test('ignores key order', () => {
   expect(describeDecisionChange({ a: 1, b: { c: 1, d: 2 } }, { b: { d: 2, c: 1 }, a: 1 })).toBeUndefined();
 });
+
+test("a role's sentence for the plan is not a change of its decision", () => {
+  const decision = (first: string) => ({ primary: 'a', planSummary: { first } });
+  expect(describeDecisionChange(decision('new cluster of 3'), decision('new cluster of 4'))).toBeUndefined();
+});
