@@ -69,8 +69,32 @@ export const PlannedChange = z.strictObject({
   hosts: HostSummary,
   /** The change's impact on running services. */
   disturbs: z.enum(['stops', 'may stop', 'may cut off']).optional(),
+  /** Its role comes from a package, so the site's author did not write the resource. */
+  installed: z.literal(true).optional(),
 });
 export type PlannedChange = z.infer<typeof PlannedChange>;
+
+/** What a plan does to each service, and what is risky about it. Each list has up to 100 entries. */
+const ReviewSummary = z.strictObject({
+  services: z.array(
+    z.strictObject({
+      use: z.string(),
+      text: z.string(),
+      /** Set if `text` quotes the role's decision. Callers who may not read files on all `hosts` get this text instead. */
+      fallback: z.strictObject({ text: z.string(), hosts: HostSummary }).optional(),
+    }),
+  ),
+  /** The most serious come first. */
+  risks: z.array(
+    z.strictObject({
+      kind: z.enum(['removal', 'downtime', 'restart', 'irreversible', 'unknown']),
+      use: z.string(),
+      text: z.string(),
+    }),
+  ),
+  /** True only if there are changes, and all of them are known to restart and remove nothing. */
+  isHarmless: z.boolean(),
+});
 
 /** A plan as presented for review. */
 export const PlanPage = z.strictObject({
@@ -80,6 +104,7 @@ export const PlanPage = z.strictObject({
   /** `null` while planning is in progress, in which case the fields below aren't filled in yet. */
   digest: Sha256.nullable(),
   fault: Fault.nullable(),
+  summary: ReviewSummary.optional(),
   /** The hosts that change, the total number of hosts, and those that were offline. */
   hosts: HostSummary,
   all: z.int(),

@@ -5,6 +5,7 @@ import type {
   Fault,
   InstanceId,
   Output,
+  PlanPage,
   RunEvent,
   Simulation,
   SiteDocument,
@@ -108,6 +109,16 @@ const hostOf = (instance: InstanceId): string => partsOfInstance(instance).host;
 const readsAll = (mayRead: MayRead, hosts: readonly string[], count: number): boolean =>
   hosts.length === count && hosts.every((host) => mayRead(host));
 
+/** A role's own sentence is part of its decision. */
+const inSummary = (summary: NonNullable<PlanPage['summary']>, mayRead: MayRead): NonNullable<PlanPage['summary']> => ({
+  ...summary,
+  services: summary.services.map((service) => {
+    const { use, fallback } = service;
+    if (fallback === undefined || readsAll(mayRead, fallback.hosts.names, fallback.hosts.count)) return service;
+    return { use, text: fallback.text };
+  }),
+});
+
 /** Role parameters are often written to files verbatim. */
 const inSite = (site: SiteDocument, mayRead: MayRead): SiteDocument =>
   Object.keys(site.hosts).every((host) => mayRead(host))
@@ -130,6 +141,7 @@ export const CONTENT_FILTERS: { readonly [V in ApiMethod]?: Filter<V> } = {
   }),
   'plans.show': (page, mayRead) => ({
     ...page,
+    ...(page.summary && { summary: inSummary(page.summary, mayRead) }),
     changes: page.changes.map((planned) =>
       readsAll(mayRead, planned.hosts.names, planned.hosts.count)
         ? planned

@@ -8,6 +8,7 @@ export interface OnHost {
   readonly host: string;
   readonly use: string;
   readonly change: Change;
+  readonly installed?: true | undefined;
 }
 
 interface Group {
@@ -17,6 +18,7 @@ interface Group {
   /** The same text with the host's name masked, since it may appear in paths and contents. */
   readonly nameless: string;
   readonly change: Change;
+  readonly installed: true | undefined;
   readonly hosts: string[];
   /** Whether every host reported exactly the same text. */
   isPlain: boolean;
@@ -31,13 +33,13 @@ export class FoldedChanges {
   /** Groups by exact text, without masking. */
   readonly #byExactText = new Map<string, Group>();
 
-  add({ host, use, change }: OnHost): void {
+  add({ host, use, change, installed }: OnHost): void {
     const { index: _, ...rest } = change;
     const text = canonical([use, rest]);
     const nameless = withoutName(text, host);
     const group = this.#byExactText.get(text) ?? this.#groups.get(nameless);
     if (group === undefined) {
-      const first: Group = { use, text, nameless, change, hosts: [host], isPlain: true };
+      const first: Group = { use, text, nameless, change, installed, hosts: [host], isPlain: true };
       this.#groups.set(nameless, first);
       this.#byExactText.set(text, first);
       return;
@@ -52,10 +54,16 @@ export class FoldedChanges {
 
   /** Returns the groups in the order in which they were first seen. */
   all(): readonly PlannedChange[] {
-    return [...this.#groups.values()].map(({ use, change, nameless, hosts, isPlain }) => {
+    return [...this.#groups.values()].map(({ use, change, installed, nameless, hosts, isPlain }) => {
       const shown = isPlain ? change : { ...(JSON.parse(nameless) as [string, Change])[1], index: change.index };
       const disturbs = disturbanceOf(change);
-      return { use, change: shown, hosts: summariseHosts(hosts), ...(disturbs === undefined ? {} : { disturbs }) };
+      return {
+        use,
+        change: shown,
+        hosts: summariseHosts(hosts),
+        ...(disturbs && { disturbs }),
+        ...(installed && { installed }),
+      };
     });
   }
 }

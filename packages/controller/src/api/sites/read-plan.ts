@@ -9,6 +9,7 @@ import { eventsOf } from '../../store/runs/runs.ts';
 import { nextTurn } from '../../time-slicing.ts';
 import { FoldedChanges } from './fold-changes.ts';
 import { summariseHosts } from './host-summary.ts';
+import { SummaryReader } from './summary-reader.ts';
 
 /** The state of one instance at plan time. */
 export interface Planned {
@@ -21,7 +22,7 @@ export interface Planned {
 
 /** A finished plan, summarised so that it stays small for any number of hosts. */
 export interface ReadPlan
-  extends Pick<PlanPage, 'hosts' | 'all' | 'away' | 'disturbed' | 'notes' | 'diagnostics' | 'changes'> {
+  extends Pick<PlanPage, 'summary' | 'hosts' | 'all' | 'away' | 'disturbed' | 'notes' | 'diagnostics' | 'changes'> {
   readonly digest: Sha256;
   readonly outcome: string;
   readonly fault: Fault | null;
@@ -30,7 +31,7 @@ export interface ReadPlan
 
 /** Events per page. Reading one page takes a few milliseconds. */
 const PAGE = 500;
-/** Maximum number of notes and of disruptions shown. */
+/** Maximum number of entries in each list. */
 const MAX_NOTES = 100;
 
 type Node = RunEventOf<'graph'>['instances'][number];
@@ -58,6 +59,7 @@ class Reader {
   readonly #nodes = new Map<InstanceId, Node>();
   readonly #instances = new Map<InstanceId, Planned>();
   readonly #changes = new FoldedChanges();
+  readonly #summary = new SummaryReader();
   readonly #changed = new Set<string>();
   /** Hosts whose changes are known only once others have been applied. */
   readonly #deferred = new Set<string>();
@@ -68,6 +70,7 @@ class Reader {
 
   take(event: RunEvent): void {
     this.#digest.add(event);
+    this.#summary.take(event);
     if (event.event === 'graph') for (const node of event.instances) this.#nodes.set(node.instance, node);
     else if (event.event === 'planned') this.#plan(event);
     else if (event.event === 'created' || event.event === 'noted') this.#follow(event);
@@ -91,16 +94,20 @@ class Reader {
     // The page shows the plan's own error separately.
     const diagnostics = diagnosticsOf(this.#view).toSorted((a, b) => rankOf(a) - rankOf(b));
     const remarks = this.#view.notes.filter(isRemark);
+    const { services, risks, isHarmless } = this.#summary.end();
     return {
       digest: this.#digest.end(),
       outcome: this.#finished?.outcome ?? 'failed',
       fault: this.#finished?.fault ?? null,
       instances: this.#instances,
+      summary: { services: services.slice(0, MAX_NOTES), risks: risks.slice(0, MAX_NOTES), isHarmless },
       hosts: summariseHosts([...inGraphOrder, ...this.#changed, ...(this.#changed.size > 0 ? this.#deferred : [])]),
       all: new Set(instances.map(({ host }) => host)).size,
       away: summariseHosts(away.map(({ host }) => host)),
       disturbed: disturbed.slice(0, MAX_NOTES),
       notes: [
+        ...truncationNote(services.length, 'changed uses'),
+        ...truncationNote(risks.length, 'risks'),
         ...truncationNote(disturbed.length, 'disruptions'),
         ...truncationNote(remarks.length, 'notes'),
         ...truncationNote(diagnostics.length, 'errors and warnings'),
@@ -127,7 +134,7 @@ class Reader {
     if (outcome !== 'changed') return;
     this.#changed.add(host);
     if (drains) this.#drained.set(use, [...(this.#drained.get(use) ?? []), host]);
-    for (const change of changes) this.#changes.add({ host, use, change });
+    for (const change of changes) this.#changes.add({ host, use, change, installed: node?.installed });
   }
 }
 

@@ -722,6 +722,7 @@ export const COMMENTS: Readonly<Record<string, string>> = {
   "PlannedChange": "A planned change, grouped over the hosts on which it is identical apart from the host name.",
   "PlannedChange/use": "The use or, for a job, the job's title.",
   "PlannedChange/disturbs": "The change's impact on running services.",
+  "PlannedChange/installed": "Its role comes from a package, so the site's author did not write the resource.",
   "PlanPage": "A plan as presented for review.",
   "PlanPage/digest": "`null` while planning is in progress, in which case the fields below aren't filled in yet.",
   "PlanPage/hosts": "The hosts that change, the total number of hosts, and those that were offline.",
