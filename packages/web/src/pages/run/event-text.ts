@@ -10,7 +10,9 @@ export function eventText({ body }: StoredEvent): string {
     case 'created':
       return `${body.operator} started the run`;
     case 'preflight':
-      return `preflight found ${countOf(body.findings.length, 'issue')}`;
+      return body.findings.length === 0
+        ? 'preflight passed'
+        : `preflight found ${countOf(body.findings.length, 'issue')}`;
     case 'decided':
       return `${body.use}: cluster roles assigned`;
     case 'graph':

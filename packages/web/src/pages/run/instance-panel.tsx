@@ -7,6 +7,8 @@ import { warningsOfInstance } from '@rolecall/protocol/run-result';
 import type { InstanceView, RunView } from '@rolecall/protocol/run-view';
 import { useEffect, useRef } from 'preact/hooks';
 import { ChangeBox } from '../../parts/change/change-box.tsx';
+import { ChangeList } from '../../parts/change/change-list.tsx';
+import { foldRows } from '../../parts/change/fold-rows.ts';
 import { ErrorBox } from '../../parts/error-box.tsx';
 import { StatusLabel } from '../../parts/status-label.tsx';
 import { Warnings } from '../../parts/warnings.tsx';
@@ -74,6 +76,7 @@ function Changes({
   acceptances,
 }: Pick<Props, 'one'> & { readonly acceptances: readonly Acceptance[] | undefined }) {
   const { done, planned, okCount } = one;
+  const owner = { use: partsOfInstance(one.instance).use, installed: one.node?.installed };
   const completed = new Set(done.map(({ change }) => `${change.kind}:${change.key}`));
   const pending = (planned?.changes ?? []).filter(({ kind, key }) => !completed.has(`${kind}:${key}`));
   // Show failures first.
@@ -81,24 +84,28 @@ function Changes({
   return (
     <>
       {done.length > 0 && <h3>Done</h3>}
-      {sorted.slice(0, MAX_CHANGES).map(({ change, outcome, fault, durationMs, commands }) => (
-        <ChangeBox
-          key={`${change.index}:${change.kind}:${change.key}`}
-          change={change}
-          outcome={outcome}
-          durationMs={durationMs}
-          fault={fault}
-          open={outcome === 'failed'}
-        >
-          {commands?.map(({ command }, i) => (
-            <pre key={i}>$ {printable(command)}</pre>
-          ))}
-        </ChangeBox>
-      ))}
+      <ChangeList
+        rows={foldRows(sorted.slice(0, MAX_CHANGES).map((result) => ({ ...result, ...owner })))}
+        show={({ change, outcome, fault, durationMs, commands }) => (
+          <ChangeBox
+            key={`${change.index}:${change.kind}:${change.key}`}
+            change={change}
+            outcome={outcome}
+            durationMs={durationMs}
+            fault={fault}
+            open={outcome === 'failed'}
+          >
+            {commands?.map(({ command }, i) => (
+              <pre key={i}>$ {printable(command)}</pre>
+            ))}
+          </ChangeBox>
+        )}
+      />
       {pending.length > 0 && <h3>{done.length > 0 ? 'Planned but not applied' : 'Planned'}</h3>}
-      {pending.slice(0, MAX_CHANGES).map((change) => (
-        <ChangeBox key={`${change.kind}:${change.key}`} change={change} />
-      ))}
+      <ChangeList
+        rows={foldRows(pending.slice(0, MAX_CHANGES).map((change) => ({ change, ...owner })))}
+        show={({ change }) => <ChangeBox key={`${change.kind}:${change.key}`} change={change} />}
+      />
       {Math.max(done.length, pending.length) > MAX_CHANGES && (
         <p class="quiet">Only the first {MAX_CHANGES} are shown.</p>
       )}

@@ -9,6 +9,8 @@ interface Moment {
 /** Minimum number of events between checkpoints. */
 const MIN_CHECKPOINT_INTERVAL = 1_000;
 
+const PLAN_EVENTS: ReadonlySet<string> = new Set(['decided', 'graph', 'planned', 'interrupts', 'rollout', 'finished']);
+
 /**
  * Stores a run's events and reconstructs its state after any of them. Periodic checkpoints keep seeking fast, and are
  * spaced further apart for larger runs.
@@ -19,6 +21,8 @@ export class RunHistory {
   now: RunView = emptyRun();
   /** Sequence number of the first failure. */
   failed: number | undefined;
+  /** Sequence number of the latest event that can change the summary of the plan. */
+  lastPlanned = 0;
   readonly #checkpoints: Moment[] = [{ seq: 0, run: emptyRun() }];
   /** The last state requested, since the next request is often one step away. */
   #cursor: Moment = { seq: 0, run: emptyRun() };
@@ -34,6 +38,7 @@ export class RunHistory {
     this.events.push(event);
     this.now = follow(this.now, event);
     if (this.failed === undefined && isFailure(event)) this.failed = event.seq;
+    if (PLAN_EVENTS.has(event.body.event)) this.lastPlanned = event.seq;
     const step = Math.max(MIN_CHECKPOINT_INTERVAL, this.now.instances.size * 2);
     if (this.last - (this.#checkpoints.at(-1)?.seq ?? 0) >= step)
       this.#checkpoints.push({ seq: this.last, run: copyOf(this.now) });

@@ -1,18 +1,13 @@
 import type { RunEventOf } from '@rolecall/protocol';
 import { printable } from '@rolecall/protocol/printable';
-import { describeFinding, isRemark } from '@rolecall/protocol/run-diagnostics';
 import type { RunView } from '@rolecall/protocol/run-view';
 import { shellLine } from '@rolecall/protocol/shell-quote';
 import type { ComponentChildren } from 'preact';
 import { Ago } from '../../parts/ago.tsx';
-import { ErrorBox } from '../../parts/error-box.tsx';
 import { StatusLabel } from '../../parts/status-label.tsx';
 import { durationOf } from '../../parts/time.ts';
-import { Warnings } from '../../parts/warnings.tsx';
 import { commitText } from '../sites/versions-part.tsx';
 import { Controls } from './controls.tsx';
-import { FollowUp } from './follow-up.tsx';
-import { resumeHintOf } from './intent-text.ts';
 import type { Waits } from './status.ts';
 import { countOf } from './status.ts';
 
@@ -31,9 +26,6 @@ export function RunHead({ view, now, isFormer, waits }: Props) {
   const completed = [...instances.values()].filter(({ doing, planned }) =>
     isPlan ? planned !== undefined : doing === 'ended',
   );
-  const hasFailed = finished !== undefined && ['failed', 'unreachable', 'cancelled'].includes(finished.outcome);
-  const resume =
-    hasFailed && !finished.rollback && finished.fault?.code !== 'moved' ? resumeHintOf(created) : undefined;
   return (
     <>
       <dl class="run-facts">
@@ -64,14 +56,6 @@ export function RunHead({ view, now, isFormer, waits }: Props) {
           <a href={`/plans/${created.run}`}>Review this plan</a>
         </p>
       )}
-      {finished?.fault && <ErrorBox fault={finished.fault} />}
-      {finished && !isPlan && <FollowUp created={created} finished={finished} />}
-      {resume && (
-        <p>
-          Fix the cause, then {resume.action} {resume.code && <code>{resume.code}</code>}
-        </p>
-      )}
-      <Findings view={view} />
     </>
   );
 }
@@ -126,27 +110,6 @@ export function Scope({ created }: { readonly created: RunEventOf<'created'> }) 
         <Fact name="Resumes">
           <a href={`/runs/${resumes}`}>{resumes}</a>
         </Fact>
-      )}
-    </>
-  );
-}
-
-/** Lists the preflight findings that stopped the run, and the plan's remarks. */
-function Findings({ view: { created, preflight, notes } }: { readonly view: RunView }) {
-  const findings = preflight.map((finding) => describeFinding(finding, [], created?.skips));
-  const remarks = notes.filter(isRemark);
-  return (
-    <>
-      <Warnings diagnostics={findings.filter(({ severity }) => severity === 'error')} />
-      {remarks.length > 0 && (
-        <details>
-          <summary>{countOf(remarks.length, 'note')}</summary>
-          <ul>
-            {remarks.map(({ about, note }, i) => (
-              <li key={i}>{printable(`${about}: ${note}`)}</li>
-            ))}
-          </ul>
-        </details>
       )}
     </>
   );

@@ -9,6 +9,7 @@ import { Graph } from '../../parts/graph/graph.tsx';
 import { Page } from '../../parts/page.tsx';
 import { Warnings } from '../../parts/warnings.tsx';
 import { useSearchParam } from '../../shell/search-param.ts';
+import { ChangeSection } from './change-section.tsx';
 import { Failures } from './failure-list.tsx';
 import { usesIn } from './graph-uses.ts';
 import { InstancePanel } from './instance-panel.tsx';
@@ -19,12 +20,14 @@ import { FoldedOutput } from './output.tsx';
 import { Rewind } from './rewind.tsx';
 import { Rollouts } from './rollouts.tsx';
 import { RunHead } from './run-head.tsx';
+import { Remarks, RunOutcome } from './run-outcome.tsx';
 import { RunPreview } from './run-preview.tsx';
+import { RunSummary } from './run-summary.tsx';
 import { spentText } from './time-spent.ts';
 import { TimeSpent, useSpent } from './time-table.tsx';
 import { useDrawn, useInstanceLink, useMoment, useNow, useRunHistory, useWaits } from './use-run.ts';
 
-/** Shorter runs get no time summary at the top of the page. */
+/** Shorter runs get no time summary. */
 const LONG_MS = 60_000;
 
 /** A run with more events than this is previewed while they load. */
@@ -79,8 +82,13 @@ function RunDetails({ run, moments, fault }: Props & { readonly moments: RunHist
   const linkTo = useInstanceLink();
   const { created } = view;
   const drawn = [last, at, waits, linkTo] as const;
-  const failures = useMemo(() => <Failures view={view} linkTo={linkTo} />, drawn);
-  const warnings = useMemo(() => <Warnings diagnostics={warningsIn(view)} />, drawn);
+  // The sections above the slider show the latest state, so that it does not move while it is dragged.
+  const latest = moments.now;
+  const lastPlanned = useDrawn(moments.lastPlanned, latest.instances.size);
+  const summary = useMemo(() => <RunSummary view={latest} />, [lastPlanned]);
+  const failures = useMemo(() => <Failures view={latest} linkTo={linkTo} />, [last, linkTo]);
+  const changes = useMemo(() => <ChangeSection view={latest} last={last} linkTo={linkTo} />, [last, linkTo]);
+  const warnings = useMemo(() => <Warnings diagnostics={warningsIn(latest)} />, [last]);
   const graph = useMemo(() => <Graph uses={usesIn(view, waits, linkTo)} />, drawn);
   const rollouts = useMemo(() => <Rollouts view={view} now={now} />, [...drawn, now]);
   if (created === undefined) return null;
@@ -89,10 +97,13 @@ function RunDetails({ run, moments, fault }: Props & { readonly moments: RunHist
     <Page title={intentText(created)} beside={<code class="quiet">{run}</code>}>
       {fault && <ErrorBox fault={fault} />}
       <RunHead view={view} now={now} isFormer={at !== undefined} waits={waits} />
+      {summary}
+      <RunOutcome view={latest}>{failures}</RunOutcome>
+      {changes}
+      {warnings}
+      <Remarks view={latest} />
       {created.mode === 'apply' && spent.totalMs >= LONG_MS && <p>{spentText(spent)}</p>}
       <Rewind moments={moments} at={at} go={go} />
-      {failures}
-      {warnings}
       {created.mode === 'apply' && rollouts}
       <div class={selected ? 'run-parts has-panel' : 'run-parts'}>
         <Instances view={view} waits={waits} now={now} linkTo={linkTo} drawn={drawn} />

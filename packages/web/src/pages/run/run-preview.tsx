@@ -9,6 +9,7 @@ import { Table } from '../../parts/table.tsx';
 import { formatCount } from '../../parts/text.ts';
 import { intentText } from './intent-text.ts';
 import { RunHead } from './run-head.tsx';
+import { RunOutcome } from './run-outcome.tsx';
 import { useNow } from './use-run.ts';
 
 /** Shows a large run's state, results and controls while its events are still loading. */
@@ -25,6 +26,7 @@ export function RunPreview({
   return (
     <Page title={intentText(created)} beside={<code class="quiet">{created.run}</code>}>
       <RunHead view={view} now={now} isFormer={false} waits={new Map()} />
+      <RunOutcome view={view} />
       <Card title="Results" beside={children}>
         <Table
           rows={results}

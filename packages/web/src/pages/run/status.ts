@@ -1,4 +1,5 @@
 import type { Change, InstanceId, Wait } from '@rolecall/protocol';
+import { foldOf } from '@rolecall/protocol/change-folds';
 import { readable } from '@rolecall/protocol/diagnostic';
 import { partsOfInstance, titleOf } from '@rolecall/protocol/id-parts';
 import { instanceStatusOf } from '@rolecall/protocol/instance-status';
@@ -46,9 +47,15 @@ function plannedStatus({ finished }: RunView, { planned }: InstanceView): Instan
 
 const MAX_NAMED = 3;
 
-/** Summarises changed resources, e.g. `file /etc/motd, service redis and 2 more`. */
+/** Summarises changed resources, e.g. `file /etc/motd, service redis and 2 more`. Machinery is only counted. */
 function resourcesIn(changes: readonly Change[]): string {
-  const named = changes.slice(0, MAX_NAMED).map(({ kind, key }) => `${kind} ${key}`);
+  const named: string[] = [];
+  // Stop early, because this runs for every instance on every redraw.
+  for (const change of changes) {
+    if (named.length === MAX_NAMED) break;
+    if (foldOf(change, false) === undefined) named.push(`${change.kind} ${change.key}`);
+  }
+  if (named.length === 0) return changes.length === 0 ? '' : "Rolecall's helper programs";
   const more = changes.length - named.length;
   return printable(`${named.join(', ')}${more > 0 ? ` and ${more} more` : ''}`);
 }

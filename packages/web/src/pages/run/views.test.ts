@@ -43,7 +43,12 @@ test('the graph has a box per use, ordered by dependency, with a cell per member
 
 test('a plan reports "would change" instead of "changed"', () => {
   const created = { event: 'created', mode: 'plan', intent: { is: 'converge' }, site: 'shop' } as const;
-  const changes = ['a', 'b', 'c', 'd'].map((key) => ({ kind: 'file', key: `/${key}` }));
+  const changes = ['a', 'b', 'c', 'd'].map((key) => ({
+    kind: 'file',
+    key: `/${key}`,
+    action: 'create',
+    differences: [],
+  }));
   const run = runOf(created, graph(['redis@db-1']), {
     event: 'planned',
     instance: 'redis@db-1',

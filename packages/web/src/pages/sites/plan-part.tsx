@@ -5,11 +5,15 @@ import { useState } from 'preact/hooks';
 import { usePerson } from '../../link/person.ts';
 import { useApiQuery } from '../../link/use.ts';
 import { ChangeBox } from '../../parts/change/change-box.tsx';
+import { ChangeList } from '../../parts/change/change-list.tsx';
+import { foldRows } from '../../parts/change/fold-rows.ts';
 import { ErrorBox } from '../../parts/error-box.tsx';
 import { Known } from '../../parts/known.tsx';
+import { Services } from '../../parts/plan-summary.tsx';
 import { Warnings } from '../../parts/warnings.tsx';
 import { Decision } from './decision.tsx';
-import { DISTURBS, hostsOf, inShort, intentText } from './labels.ts';
+import { Disruptions } from './disruptions.tsx';
+import { hostsOf, inShort, intentText } from './labels.ts';
 import { RunSummaryLine } from './run-summary-line.tsx';
 
 interface Props {
@@ -49,20 +53,16 @@ function PlanDetails({
   refresh,
   apply,
 }: Pick<Props, 'apply'> & { readonly page: PlanPage; readonly refresh: () => void }) {
-  const { digest, fault, away, disturbed, notes, diagnostics = [], total, changes, plan } = page;
+  const { digest, fault, summary, away, notes, diagnostics = [], total, changes, plan } = page;
   if (digest === null) return <p class="quiet">Comparing hosts with the site…</p>;
   return (
     <>
       {fault && <ErrorBox fault={fault} />}
       <Decision page={page} refresh={refresh} apply={apply?.(page)}>
+        {summary && <Services services={summary.services} />}
         <Scope page={page} />
         <ul class="warnings">
           {away.count > 0 && <li>Offline (will not be changed): {inShort(away)}</li>}
-          {disturbed.map(({ how, what, hosts: affected }) => (
-            <li key={`${how} ${what} ${affected.text}`}>
-              <b>{DISTURBS[how]}</b>: {printable(what)} on {inShort(affected)}
-            </li>
-          ))}
           {notes
             .filter(({ code }) => code === undefined)
             .map(({ about, note }) => (
@@ -74,6 +74,7 @@ function PlanDetails({
         <div class="warnings">
           <Warnings diagnostics={diagnostics} />
         </div>
+        <Disruptions page={page} />
       </Decision>
       <Changes changes={changes} />
       {changes.length < total && <More plan={plan.run} from={changes.length} total={total} />}
@@ -104,22 +105,25 @@ function Scope({ page: { plan, intent, hosts, all, away, limit } }: { readonly p
   );
 }
 
-const Changes = ({ changes }: { readonly changes: readonly PlannedChange[] }) => (
-  <div>
-    {changes.map(({ use, change, hosts }, at) => (
-      <ChangeBox
-        key={at}
-        change={change}
-        open={changes.length <= 5}
-        beside={
-          <span class="quiet">
-            {use} on {inShort(hosts)}
-          </span>
-        }
-      />
-    ))}
-  </div>
-);
+function placeOf(items: readonly PlannedChange[]): string {
+  const [hosts, ...others] = new Set(items.map((item) => inShort(item.hosts)));
+  return `${items[0]?.use} on ${others.length === 0 ? hosts : 'several hosts'}`;
+}
+
+function Changes({ changes }: { readonly changes: readonly PlannedChange[] }) {
+  // Hosts respond in any order. Keep the variants of a resource together.
+  const byResource = Map.groupBy(changes, ({ use, change }) => `${use} ${change.kind} ${change.key}`);
+  const rows = foldRows([...byResource.values()].flat());
+  const show = (item: PlannedChange, isFolded: boolean) => (
+    <ChangeBox
+      key={changes.indexOf(item)}
+      change={item.change}
+      open={!isFolded && rows.length <= 5}
+      beside={<span class="quiet place">{placeOf([item])}</span>}
+    />
+  );
+  return <ChangeList rows={rows} show={show} placeOf={placeOf} />;
+}
 
 /** Button that loads the next page of a long plan. */
 function More({ plan, from, total }: { readonly plan: RunId; readonly from: number; readonly total: number }) {

@@ -31,3 +31,7 @@ test('formats a pending restart with its cause, and shortens source paths', () =
   expect(pendingActionText('restart: file:/etc/x: y')).toBe('restart, because file:/etc/x: y changed');
   expect(sourceText({ file: '/home/eve/fleet/roles/app/site.ts', line: 7, column: 3 })).toBe('app/site.ts:7:3');
 });
+
+test.each(['restart', 'reload'])('names a %s of a service', (action) => {
+  expect(summarizeDifference({ how: 'value', property: 'owed', from: [`${action}: file:/x`], to: [] })).toBe(action);
+});

@@ -1,6 +1,7 @@
 import type { Difference, Json, Source } from '@rolecall/protocol';
 import { transactionIn, transactionSummary } from '@rolecall/protocol/package-transaction';
 import { printable } from '@rolecall/protocol/printable';
+import { hasPendingRestart, pendingActionsIn } from '@rolecall/protocol/service-change';
 
 /** A line of a unified diff, including its marker. */
 export interface DiffLine {
@@ -25,11 +26,17 @@ export function valueText(value: Json): string {
   return printable(JSON.stringify(value));
 }
 
+function owedText(difference: Difference): string {
+  const change = { differences: [difference] };
+  if (hasPendingRestart(change)) return 'restart';
+  return pendingActionsIn(change).length > 0 ? 'reload' : 'pending restart or reload';
+}
+
 /** Summarises a difference, e.g. `content +1 −2` or `mode`. */
 export function summarizeDifference(difference: Difference): string {
   const transaction = transactionIn(difference);
   if (transaction !== undefined) return transactionSummary(transaction);
-  if (difference.property === 'owed') return 'pending restart or reload';
+  if (difference.property === 'owed') return owedText(difference);
   const name = printable(difference.property);
   if (difference.how !== 'text') return name;
   const lines = diffLines(difference.diff);
