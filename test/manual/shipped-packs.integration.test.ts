@@ -47,6 +47,6 @@ test('the packs of bundled roles need no trust step', async () => {
     0,
     ['debconf.answer', 'kubernetes.object', 'kubernetes.release'],
   ]);
-  const packs = await fleet.live.call('packs.list', {});
+  const packs = (await fleet.live.call('packs.list', {})) as { state: string }[];
   expect(packs.filter(({ state }) => state === 'asked')).toHaveLength(1);
 });

@@ -1,7 +1,8 @@
+import type { Change } from './change.ts';
 import { foldChanges, isFold } from './change-folds.ts';
-import { withTransaction } from './package-transaction.ts';
+import { type PackageStep, withTransaction } from './package-transaction.ts';
 
-const change = (name, action = 'create', more = {}) => {
+const change = (name: string, action = 'create', more = {}) => {
   const [kind, ...key] = name.split(' ');
   return {
     index: 0,
@@ -11,12 +12,14 @@ const change = (name, action = 'create', more = {}) => {
     differences: [],
     source: { file: 's', line: 1, column: 1 },
     ...more,
-  };
+  } as unknown as Change;
 };
-const owed = (action) => ({ differences: [{ how: 'value', property: 'owed', from: [`${action}: file:/x`], to: [] }] });
-const installs = (name, ...others) =>
+const owed = (action: string) => ({
+  differences: [{ how: 'value', property: 'owed', from: [`${action}: file:/x`], to: [] }],
+});
+const installs = (name: string, ...others: PackageStep[]) =>
   withTransaction(change(`package ${name}`), { steps: [{ action: 'install', name, from: null, to: '1' }, ...others] });
-const rowsOf = (changes, isInstalled = true) =>
+const rowsOf = (changes: Change[], isInstalled = true) =>
   foldChanges(changes, isInstalled).map((row) => (isFold(row) ? `${row.action} ${row.title}` : row.key));
 
 const ROUTINE = [
@@ -48,6 +51,13 @@ test("the resources of the site's own role keep their lines", () => {
 test("a new version of Rolecall's own programs is folded", () => {
   const paths = ['artifact /usr/local/lib/rolecall/programs/db', 'file /usr/local/sbin/rolecall-data-db'];
   expect(rowsOf(paths.map((name) => change(name, 'update')))).toEqual(['update host programs', 'update start guard']);
+});
+
+test("a removed role's commands share a line, because dropping them does nothing", () => {
+  const dropped = ['command record db in its start guard', 'command make db the owner of its data'];
+  expect(rowsOf(dropped.map((name) => change(name, 'keep', { reason: 'no longer managed' })))).toEqual([
+    'keep 2 commands that are no longer declared',
+  ]);
 });
 
 test.each([

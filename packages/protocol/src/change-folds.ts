@@ -11,6 +11,7 @@ export interface Fold {
 }
 
 const FILES = 'files';
+const DROPPED_COMMANDS = 'dropped commands';
 /** New resources of these kinds are counted. */
 const FILE_KINDS: ReadonlySet<string> = new Set(['file', 'directory', 'link', 'unit', 'certificate']);
 /** New resources of these kinds are listed by name. */
@@ -40,9 +41,11 @@ const standsOut = (change: Change): boolean =>
  * its role comes from a package, so the site's author did not write the resource.
  */
 export function foldOf(change: Change, isInstalled: boolean): string | undefined {
-  if (standsOut(change)) return undefined;
   const { kind, key, action } = change;
   const machinery = machineryOf(change);
+  // Dropping a command does nothing on the host.
+  if (kind === 'command' && action === 'keep' && (isInstalled || machinery !== undefined)) return DROPPED_COMMANDS;
+  if (standsOut(change)) return undefined;
   if (machinery !== undefined) return action !== 'update' || isCodeUpdate(change) ? machinery : undefined;
   // `create` means that nothing is there yet, so nothing is overwritten.
   if (!isInstalled || action !== 'create' || HOST_SETTING.test(key)) return undefined;
@@ -52,6 +55,7 @@ export function foldOf(change: Change, isInstalled: boolean): string | undefined
 
 function titleOf(fold: string, changes: readonly Change[]): string {
   if (fold === FILES) return `${changes.length} new files and directories`;
+  if (fold === DROPPED_COMMANDS) return `${changes.length} commands that are no longer declared`;
   if (!NAMED_KINDS.has(fold)) return fold;
   const keys = changes.map(({ key }) => key);
   const hasDependencies = changes
@@ -62,18 +66,18 @@ function titleOf(fold: string, changes: readonly Change[]): string {
 
 /** Whether a fold of one change would be no shorter than that change. */
 const isPointless = (fold: string, { length }: readonly Change[]): boolean =>
-  length === 1 && (fold === FILES || (NAMED_KINDS.has(fold) && fold !== 'package'));
+  length === 1 && (fold === FILES || fold === DROPPED_COMMANDS || (NAMED_KINDS.has(fold) && fold !== 'package'));
+
+const actionOf = (changes: readonly Change[]): Action =>
+  (['keep', 'update', 'create'] as const).find((action) => changes.some((it) => it.action === action)) ?? 'update';
 
 /** Replaces an instance's routine changes with folds. Each takes the place of its first change. */
 export function foldChanges(changes: readonly Change[], isInstalled: boolean): readonly (Change | Fold)[] {
   const groups = Map.groupBy(changes, (change) => foldOf(change, isInstalled) ?? change);
   return [...groups].flatMap(([fold, group]): readonly (Change | Fold)[] => {
     if (typeof fold !== 'string' || isPointless(fold, group)) return group;
-    const action = group.every((change) => change.action !== 'update') && group.some(isCreation) ? 'create' : 'update';
-    return [{ action, title: titleOf(fold, group), changes: group }];
+    return [{ action: actionOf(group), title: titleOf(fold, group), changes: group }];
   });
 }
-
-const isCreation = ({ action }: Change): boolean => action === 'create';
 
 export const isFold = (row: Change | Fold): row is Fold => 'changes' in row;

@@ -1,18 +1,21 @@
+import type { Change } from './change.ts';
 import { withTransaction } from './package-transaction.ts';
-import { RISK_LABELS, summaryOf } from './plan-summary.ts';
+import { type PlanSummary, RISK_LABELS, summaryOf } from './plan-summary.ts';
 import { ALL_AT_ONCE } from './rollout-choices.ts';
 import { emptyRun, follow } from './run-view.ts';
 
-const change = (kind, key, action, values = {}) => ({
-  ...{ index: 0, kind, key, action, source: { file: 'site.ts', line: 1, column: 1 } },
-  differences: Object.entries(values).map(([property, [from, to]]) => ({ how: 'value', property, from, to })),
-});
-const pending = (action, name = 'db') => change('service', name, 'update', { owed: [[`${action}: file:/etc/db`], []] });
+const change = (kind: string, key: string, action: string, values: Record<string, unknown[]> = {}) =>
+  ({
+    ...{ index: 0, kind, key, action, source: { file: 'site.ts', line: 1, column: 1 } },
+    differences: Object.entries(values).map(([property, [from, to]]) => ({ how: 'value', property, from, to })),
+  }) as Change;
+const pending = (action: string, name = 'db') =>
+  change('service', name, 'update', { owed: [[`${action}: file:/etc/db`], []] });
 const CLUSTER = { maxUnavailable: 1 };
 const NEW = { applied: null, formed: false };
 
 /** Summarizes a plan of the use `db`, whose hosts are listed in the order of their rollout. */
-function planOf(hosts, changes, node = {}, ...events) {
+function planOf(hosts: string[], changes: Change[], node = {}, ...events: object[]) {
   const defaults = { maxUnavailable: ALL_AT_ONCE, applied: 'old', formed: true, formerly: [], gone: false, job: null };
   const instances = hosts.map((host, position) => ({ instance: `db@${host}`, position, ...defaults, ...node }));
   const bodies = [
@@ -21,14 +24,14 @@ function planOf(hosts, changes, node = {}, ...events) {
     ...instances.map(({ instance }) => ({ event: 'planned', instance, outcome: 'changed', changes })),
     ...events,
   ];
-  return summaryOf(bodies.reduce((run, body) => follow(run, { at: 0, body }), emptyRun()));
+  return summaryOf(bodies.map((body) => ({ at: 0, body }) as never).reduce(follow, emptyRun()));
 }
 
-const linesOf = ({ services, risks }) => [
+const linesOf = ({ services, risks }: PlanSummary) => [
   ...services.map(({ text }) => text),
   ...risks.map(({ kind, text }) => `${RISK_LABELS[kind]}: ${text}`),
 ];
-const decided = (more) => ({
+const decided = (more: object) => ({
   event: 'decided',
   use: 'db',
   decided: {},
@@ -106,8 +109,8 @@ test('a removal names a directory before small files, and the services that stop
   ]);
 });
 
-const step = (action, name) => ({ action, name, from: '1', to: '2' });
-const withStep = (action) => withTransaction(change('package', 'x', 'create'), { steps: [step(action, 'y')] });
+const withStep = (action: 'remove' | 'upgrade') =>
+  withTransaction(change('package', 'x', 'create'), { steps: [{ action, name: 'y', from: '1', to: '2' }] });
 
 test.each([
   ['an `absent` path', change('absent', '/srv/old', 'update'), 'Removes: /srv/old on a'],

@@ -1,6 +1,7 @@
 import { type Diagnostic, needsAttention } from '@rolecall/protocol/diagnostic-list';
 import { foldNames } from '@rolecall/protocol/fold-names';
 import { pasteable } from '../hints/pasteable.ts';
+import { joinConnectionCounts } from './connection-counts.ts';
 import { printable } from './printable.ts';
 import type { Style } from './style.ts';
 
@@ -36,7 +37,8 @@ function limited(alike: readonly Diagnostic[]): readonly Diagnostic[] {
  *     replace the key
  */
 export function diagnosticLines(diagnostics: readonly Diagnostic[], style: Style): readonly string[] {
-  const shown = [...Map.groupBy(diagnostics, ({ code, subject }) => `${code} ${subject}`).values()].flatMap(limited);
+  const alike = Map.groupBy(joinConnectionCounts(diagnostics), ({ code, subject }) => `${code} ${subject}`);
+  const shown = [...alike.values()].flatMap(limited);
   return shown.flatMap((diagnostic, i) => {
     const next = shown[i + 1];
     const isShared = next?.code === diagnostic.code && adviceOf(next) === adviceOf(diagnostic);

@@ -2,19 +2,26 @@ import { jest } from '@jest/globals';
 import { lineView, terminalView } from './live.ts';
 
 const source = { file: 'site.ts', line: 1, column: 1 };
-const change = (kind, key, action, differences = []) => ({ index: 0, kind, key, action, differences, source });
+const change = (kind: string, key: string, action: string, differences: object[] = []) => ({
+  index: 0,
+  kind,
+  key,
+  action,
+  differences,
+  source,
+});
 const RESTART = [{ how: 'value', property: 'owed', from: ['restart: file:/etc/motd'], to: [] }];
 const guard = change('file', '/usr/local/sbin/rolecall-guard-db', 'create');
-const reported = (resource, outcome = 'changed') => ({
+const reported = (resource: object, outcome = 'changed') => ({
   ...{ event: 'reported', instance: 'db@a' },
   report: { report: 'resource', change: resource, outcome },
 });
-const held = (...reasons) => ({
+const held = (...reasons: string[]) => ({
   ...{ event: 'held', instance: 'db@b' },
   holds: reasons.map((reason) => ({ gate: 'order', reason })),
 });
 
-const opening = (installed) => [
+const opening = (installed: true | undefined) => [
   { event: 'created', run: 'r-1', mode: 'apply', intent: { is: 'converge' } },
   { event: 'graph', instances: ['db@a', 'db@b'].map((instance) => ({ instance, job: null, installed })) },
   { event: 'planned', instance: 'db@a', outcome: 'changed', changes: [change('file', '/etc/db.conf', 'create')] },
@@ -31,12 +38,12 @@ const APPLY = [
 ];
 
 /** Returns the lines that stay on the screen. A number among the events lets that many seconds pass. */
-function watch(view, events, options = {}, installed = undefined) {
+function watch(view: typeof lineView, events: (object | number)[], options = {}, installed?: true) {
   jest.useFakeTimers();
   let [text, at] = ['', 0];
-  const live = view({ write: (chunk) => (text += chunk) }, options);
+  const live = view({ write: (chunk: string) => (text += chunk) } as never, options);
   for (const body of [...opening(installed), ...events]) {
-    if (typeof body !== 'number') live.see({ seq: 1, at, body });
+    if (typeof body !== 'number') live.see({ seq: 1, at, body } as never);
     else {
       at += body * 1000;
       jest.advanceTimersByTime(body * 1000);

@@ -35,6 +35,7 @@ export class LongWaits {
 function waitOf(view: InstanceView, run: RunView): string | undefined {
   const { word, about } = instanceStatusOf(view, run);
   if (about === '' || view.soak !== undefined) return undefined;
-  if (word === 'waiting') return `waiting: ${pasteable(whyText(about))}`;
+  // Nobody is waiting for an instance that has nothing to do.
+  if (word === 'waiting' && view.planned?.outcome !== 'ok') return `waiting: ${pasteable(whyText(about))}`;
   return word === 'probing' ? `still checking: ${whyText(about)}` : undefined;
 }

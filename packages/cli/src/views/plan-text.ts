@@ -49,10 +49,14 @@ export function planSections(run: RunView, options: BlockStyle, diagnostics: rea
   };
 }
 
+/** A plan with so few details needs no blank lines to set off its summary. */
+const SHORT_PLAN_LINES = 10;
+
 export function planText(run: RunView, options: BlockStyle, diagnostics = listedFor(run, options.diff)): string {
   const { services, details, ending } = planSections(run, options, diagnostics);
   const sections = [services, details, ending].filter((lines) => lines.length > 0);
-  return `${sections.map((lines) => lines.join('\n')).join(services.length > 0 ? '\n\n' : '\n')}\n`;
+  const gap = services.length > 0 && details.length > SHORT_PLAN_LINES ? '\n\n' : '\n';
+  return `${sections.map((lines) => lines.join('\n')).join(gap)}\n`;
 }
 
 /** A use's members form one group, and its jobs another. */

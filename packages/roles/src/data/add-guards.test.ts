@@ -1,3 +1,4 @@
+import { machineryOf } from '@rolecall/protocol/machinery';
 import type { Declared } from '../declared.ts';
 import { testRole } from '../evaluator/test-role.ts';
 import { type DataSet, defineRole, directory, installStartGuards, parallel, service, unit } from '../index.ts';
@@ -57,6 +58,21 @@ test('each data set gets a guard and a data program', () => {
 test('local copies get their report and their timer after the service', () => {
   const keys = keysOf({ ...DATA, localCopies: COPIES }, () => [start()]);
   expect(keys.slice(-2)).toEqual(['/var/lib/rolecall-backups/db.local', 'db-copy']);
+});
+
+test('plans recognize what is generated as machinery, except for the reset, the check and the timer', () => {
+  const role = defineRole({
+    name: 'db',
+    data: () => ({ ...DATA, localCopies: COPIES }) as DataSet,
+    resources: () => [start()],
+  });
+  const resources = testRole((hosts) => role.on(hosts)).resources();
+  expect(resources.filter((resource) => machineryOf(resource) === undefined).map(({ key }) => key)).toEqual([
+    CHECK,
+    'reset the start guard of db',
+    'db',
+    'db-copy',
+  ]);
 });
 
 test('a host without data gets no guard', () => {
