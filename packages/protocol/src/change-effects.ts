@@ -13,6 +13,37 @@ export interface Effect {
 export const restoresNothing = ({ action, differences }: Change): boolean =>
   action === 'restore' && differences.some((it) => it.how === 'value' && it.to === 'nothing');
 
+/** The properties that are null in the snapshot of a resource that did not exist, for kinds that are not paths. */
+const IDENTITIES: Readonly<Record<string, string>> = { compose: 'revision', user: 'user', group: 'gid' };
+
+const deletesOnRollback = (change: Change): boolean =>
+  restoresNothing(change) ||
+  (change.action === 'restore' &&
+    change.differences.some((it) => it.property === IDENTITIES[change.kind] && it.how === 'value' && it.to === null));
+
+const has = ({ differences }: Change, property: string): boolean => differences.some((it) => it.property === property);
+
+const CONTAINER_ACTIONS: Readonly<Record<string, Effect['does']>> = {
+  create: 'start',
+  start: 'start',
+  recreate: 'restart',
+  restart: 'restart',
+  remove: 'remove',
+};
+
+/** The provider lists its work as `ACTION SERVICE (REASON); …`. Anything else may replace any container. */
+function composeEffects({ key, action, differences }: Change): readonly Effect[] {
+  const whole: Effect = { does: action === 'create' ? 'start' : 'restart', what: `the Compose project ${key}` };
+  const work = differences.find(({ property }) => property === 'containers');
+  if (action === 'update' && work === undefined) return [];
+  if (work?.how !== 'value' || typeof work.from !== 'string') return [whole];
+  return work.from.split('; ').map((step): Effect => {
+    const [, verb = '', service] = /^(\w+) (\S+) \(.*\)$/.exec(step) ?? [];
+    const does = CONTAINER_ACTIONS[verb];
+    return does === undefined ? whole : { does, what: `container ${key}/${service}` };
+  });
+}
+
 function packageEffects(change: Change): readonly Effect[] {
   const steps = transactionsOf(change).flatMap((transaction) => transaction.steps);
   // Older agents do not list the transaction.
@@ -32,7 +63,13 @@ function effectsOfKind(change: Change): readonly Effect[] {
       return does === undefined ? [] : [{ does, what: key }];
     }
     case 'compose':
-      return [{ does: action === 'create' ? 'start' : 'restart', what: `containers of ${key}` }];
+      return composeEffects(change);
+    case 'authorizedKey':
+      return action === 'update' && has(change, 'otherKeys')
+        ? [{ does: 'remove', what: `the other SSH keys of ${key.split(/[ :]/, 1).join()}` }]
+        : [];
+    case 'artifact':
+      return action === 'update' && has(change, 'surplus') ? [{ does: 'remove', what: `old versions of ${key}` }] : [];
     case 'package':
     case 'packageUpdates':
       return packageEffects(change);
@@ -54,9 +91,13 @@ function effectsOfKind(change: Change): readonly Effect[] {
 export function effectsOf(change: Change): readonly Effect[] {
   const { kind, key, action } = change;
   if (action === 'keep') return [];
-  if (action !== 'remove' && !restoresNothing(change)) return effectsOfKind(change);
+  if (action !== 'remove' && !deletesOnRollback(change)) return effectsOfKind(change);
   const removal: Effect = { does: 'remove', what: `${kind} ${key}` };
   if (kind === 'service') return [{ does: 'stop', what: key }];
-  if (kind === 'compose') return [{ does: 'stop', what: `containers of ${key}` }];
+  if (kind === 'compose')
+    return [
+      { does: 'stop', what: `the Compose project ${key}` },
+      { does: 'remove', what: `the containers of ${key}` },
+    ];
   return transactionsOf(change).some(({ steps }) => steps.length > 0) ? packageEffects(change) : [removal];
 }

@@ -15,6 +15,7 @@ export const AGENT_NOTES: readonly string[] = [
   'kept_until_reboot',
   'packages_not_required',
   'reboot_reason',
+  'reload_restarts',
   'runs_on_every_apply',
   'selinux_disabled',
 ];

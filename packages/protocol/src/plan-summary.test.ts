@@ -1,4 +1,5 @@
 import type { Change } from './change.ts';
+import { diagnostic } from './diagnostic.ts';
 import { withTransaction } from './package-transaction.ts';
 import { type PlanSummary, RISK_LABELS, summaryOf } from './plan-summary.ts';
 import { ALL_AT_ONCE } from './rollout-choices.ts';
@@ -21,7 +22,13 @@ function planOf(hosts: string[], changes: Change[], node = {}, ...events: object
   const bodies = [
     { event: 'created', intent: { is: 'converge' } },
     { event: 'graph', instances: instances.toReversed() },
-    ...instances.map(({ instance }) => ({ event: 'planned', instance, outcome: 'changed', changes })),
+    ...instances.map(({ instance }) => ({
+      event: 'planned',
+      instance,
+      outcome: 'changed',
+      changes,
+      drains: 'drains' in node,
+    })),
     ...events,
   ];
   return summaryOf(bodies.map((body) => ({ at: 0, body }) as never).reduce(follow, emptyRun()));
@@ -40,14 +47,15 @@ const decided = (more: object) => ({
   record: null,
   ...more,
 });
-const KEEPS_SERVING = 'clients reconnect, and the other hosts keep serving';
+const STAYS_UP = 'clients reconnect, and the other hosts stay up';
 
 test("a cluster restarts in its own order, with the role's sentence", () => {
   const role = decided({ decided: { planSummary: { restart: 'the primary hands over first' } } });
-  expect(linesOf(planOf(['b', 'c', 'a'], [pending('restart')], CLUSTER, role))).toEqual([
+  expect(linesOf(planOf(['b', 'c', 'a'], [pending('restart')], { ...CLUSTER, drains: true }, role))).toEqual([
     'restarts db on 3 hosts, one at a time (b, then c, then a); the primary hands over first',
-    `Restarts: db on b,c,a, one at a time; ${KEEPS_SERVING}`,
+    `Restarts: db on b,c,a, one at a time; ${STAYS_UP}`,
   ]);
+  expect(planOf(['b', 'c'], [pending('restart')], CLUSTER, role).services[0]?.text).not.toContain('hands over');
 });
 
 test.each([
@@ -63,6 +71,12 @@ test.each([
     'members that must agree on the changed file',
     ['a', 'b'],
     { ...CLUSTER, togetherOn: ['file:/etc/db'] },
+    'db on a,b, together, until they are back',
+  ],
+  [
+    'a cluster that has not formed',
+    ['a', 'b'],
+    { ...CLUSTER, togetherOn: [], formed: false },
     'db on a,b, together, until they are back',
   ],
 ])('a restart of %s is downtime', (_, hosts, node, text) => {
@@ -109,6 +123,7 @@ test('a removal names a directory before small files, and the services that stop
   ]);
 });
 
+const containers = (work: string) => change('compose', 'shop', 'update', { containers: [work, 'up to date'] });
 const withStep = (action: 'remove' | 'upgrade') =>
   withTransaction(change('package', 'x', 'create'), { steps: [{ action, name: 'y', from: '1', to: '2' }] });
 
@@ -120,7 +135,37 @@ test.each([
   ['a package that upgrades another', withStep('upgrade'), 'Restarts: the package y may restart services on a'],
   ['a reboot', change('reboot', 'kernel', 'run'), 'Downtime: a reboot of a, until it is back'],
   ['a stop', change('service', 'db', 'update', { running: [true, false] }), 'Downtime: db on a will stay stopped'],
-  ['a Compose project', change('compose', 'shop', 'update'), 'Downtime: containers of shop on a, until it is back'],
+  [
+    'a recreated container',
+    containers('create new (from x); recreate web (image y)'),
+    'Downtime: container shop/web on a, until it is back',
+  ],
+  ['a removed container', containers('remove worker (no longer in the file)'), 'Removes: container shop/worker on a'],
+  [
+    'a Compose project that cannot be read',
+    containers('unknown: why'),
+    'Downtime: the Compose project shop on a, until it is back',
+  ],
+  [
+    'a rollback of a new account',
+    change('user', 'shop', 'restore', { user: ['shop', null] }),
+    'Removes: user shop on a',
+  ],
+  [
+    'an old version',
+    change('artifact', '/opt/x', 'update', { surplus: [['1'], []] }),
+    'Removes: old versions of /opt/x on a',
+  ],
+  [
+    'a list of restarts that was cut',
+    change('service', 'db', 'update', { owed: ['["reload: …', []] }),
+    'Downtime: db on a, until it is back',
+  ],
+  [
+    'an unknown transaction',
+    withTransaction(change('package', 'x', 'create'), { steps: [], unknown: 'no lists' }),
+    'Not known yet: its changes on a',
+  ],
   ['a command', change('command', 'drop the cache', 'run'), 'Cannot be undone: command drop the cache'],
   ['an unapproved change', { ...change('file', '/x', 'update'), unknown: true }, 'Not known yet: its changes on a'],
 ])('%s is a risk', (_, risky, line) => {
@@ -132,6 +177,38 @@ test.each(['skipped', 'unreachable', 'failed'])('a plan with an instance that is
   expect(planOf(['a', 'b'], [change('file', '/x', 'update')], {}, open).isHarmless).toBe(false);
 });
 
-test('a change of a custom kind is not called harmless', () => {
-  expect(planOf(['a'], [change('kubernetes.object', 'Deployment/x', 'update')]).isHarmless).toBe(false);
+test.each([
+  change('kubernetes.object', 'Deployment/x', 'update'),
+  change('firewall', 'host', 'update'),
+  change('dnsRecord', 'www', 'restore'),
+])('a change whose effects are not known is not called harmless (%#)', (opaque) => {
+  expect(planOf(['a'], [opaque]).isHarmless).toBe(false);
+});
+
+test('a restart is downtime if the only other member is offline', () => {
+  const offline = { event: 'planned', instance: 'db@b', outcome: 'unreachable', changes: [] };
+  expect(planOf(['a', 'b'], [pending('restart')], CLUSTER, offline).risks[0]).toMatchObject({ kind: 'downtime' });
+});
+
+test("no order is promised for members that follow another role's cluster", () => {
+  const interrupts = { event: 'interrupts', instance: 'db@a', clusters: [CLUSTER] };
+  const [service] = planOf(['a', 'b'], [change('reboot', 'kernel', 'run')], CLUSTER, interrupts).services;
+  expect(service?.text).toBe('reboots 2 hosts, one at a time (a,b)');
+});
+
+test.each([
+  ['reload_restarts', 'Restarts: db, which reloads by restarting, on a'],
+  ['may_stop_services', 'Restarts: service db may stop docker on a'],
+])('the warning %s is a risk', (code, line) => {
+  const warnings = [{ kind: 'service', key: 'db', code, sentence: 'it may stop docker' }];
+  const planned = { event: 'planned', instance: 'db@a', outcome: 'changed', changes: [pending('reload')], warnings };
+  expect(linesOf(planOf(['a'], [], {}, planned)).slice(1)).toEqual([line]);
+});
+
+test('a lower retention is a removal, and no update of helper programs', () => {
+  const noted = { event: 'noted', about: 'db', note: diagnostic('retention_lowered', '`keep` drops from 7 to 1') };
+  expect(linesOf(planOf(['a'], [change('file', '/usr/local/sbin/rolecall-copies-db', 'update')], {}, noted))).toEqual([
+    'changes file /usr/local/sbin/rolecall-copies-db on a',
+    'Removes: older backups, after the next backup',
+  ]);
 });

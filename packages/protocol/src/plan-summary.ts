@@ -1,5 +1,6 @@
 // The CLI, its JSON documents and the web console all show this summary, so that they agree.
 
+import { parseDiagnostic } from './diagnostic.ts';
 import { partsOfInstance } from './id-parts.ts';
 import type { InstanceView, RunView } from './run-view.ts';
 import { type Risk, risksOf } from './summary/risks.ts';
@@ -43,9 +44,17 @@ const pointsOfNoReturn = ({ instances }: RunView): readonly Risk[] => [
   ).values(),
 ];
 
-/** Only its provider knows what a change of a custom kind does. */
+const lowerRetentions = ({ notes }: RunView): readonly Risk[] =>
+  notes
+    .filter(({ code, note }) => (code ?? parseDiagnostic(note).code) === 'retention_lowered')
+    .map(({ about }) => ({ kind: 'removal', use: about, text: 'older backups, after the next backup' }));
+
+/** Only its provider knows what a custom kind or a rollback deletes, and packet rules can cut clients off. */
 const isOpaque = ({ planned }: InstanceView): boolean =>
-  planned?.outcome === 'failed' || planned?.changes.some(({ kind }) => kind.includes('.')) === true;
+  planned?.outcome === 'failed' ||
+  planned?.changes.some(
+    ({ kind, action }) => kind.includes('.') || kind === 'firewall' || kind === 'guardedFile' || action === 'restore',
+  ) === true;
 
 /** Summarizes the plan of a run. A recipe's steps already say what it does, so it gets only the risks. */
 export function summaryOf(run: RunView): PlanSummary {
@@ -55,7 +64,7 @@ export function summaryOf(run: RunView): PlanSummary {
     const text = describeUse(plan, intent === 'converge');
     return text === undefined ? [] : [{ use: plan.use, text }];
   });
-  const risks = [...pointsOfNoReturn(run), ...plans.flatMap(risksOf)];
+  const risks = [...pointsOfNoReturn(run), ...lowerRetentions(run), ...plans.flatMap(risksOf)];
   return {
     services,
     risks: Object.keys(RISK_LABELS).flatMap((kind) => risks.filter((risk) => risk.kind === kind)),

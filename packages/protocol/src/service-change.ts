@@ -10,8 +10,12 @@ export const pendingActionsIn = ({ differences }: Differing): readonly string[] 
       : [],
   );
 
+/** The list is withheld if it contains a secret, and cut if it is long. It may then hold a restart. */
+const hidesPendingActions = ({ differences }: Differing): boolean =>
+  differences.some((it) => it.property === 'owed' && (it.how !== 'value' || typeof it.from === 'string'));
+
 export const hasPendingRestart = (change: Differing): boolean =>
-  pendingActionsIn(change).some((pending) => pending.startsWith('restart: '));
+  hidesPendingActions(change) || pendingActionsIn(change).some((pending) => pending.startsWith('restart: '));
 
 /**
  * Returns the resources in `togetherOn` that trigger a restart in these changes. `togetherOn` lists the resources, as
@@ -19,6 +23,15 @@ export const hasPendingRestart = (change: Differing): boolean =>
  */
 export const sharedReasons = (changes: readonly Differing[], togetherOn: readonly string[] = []): readonly string[] =>
   togetherOn.filter((id) => changes.some((change) => pendingActionsIn(change).includes(`restart: ${id}`)));
+
+/** Whether this member forces all members to change together, because the cluster has not formed or must agree on the change. */
+export const changesAllTogether = (
+  {
+    formed,
+    togetherOn,
+  }: { readonly formed?: boolean | undefined; readonly togetherOn?: readonly string[] | undefined },
+  changes: readonly Differing[],
+): boolean => togetherOn !== undefined && (!formed || sharedReasons(changes, togetherOn).length > 0);
 
 /** Returns what a change to a service does to its process. Enabling or masking it does nothing. */
 export function serviceActionOf(change: Change): 'start' | 'stop' | 'restart' | 'reload' | undefined {

@@ -3,6 +3,7 @@ import { effectsOf } from '@rolecall/protocol/change-effects';
 import { foldOf } from '@rolecall/protocol/change-folds';
 import { partsOfAssignment } from '@rolecall/protocol/id-parts';
 import { machineryOf } from '@rolecall/protocol/machinery';
+import type { Hold } from '@rolecall/protocol/run-event';
 import type { InstanceView, RunView } from '@rolecall/protocol/run-view';
 
 /** A terminal has a status line for each host, so it prints less than a log. */
@@ -30,6 +31,10 @@ function showsReport({ report }: RunEventOf<'reported'>, view: InstanceView, med
   if (view.job !== undefined || isFolded(report.change, view)) return false;
   return medium === 'log' || isDisruptive(report.change);
 }
+
+/** Whether a wait ends only with a command, or with a window. It is printed at once, because a status line would cut it off. */
+export const needsOperator = ({ gate, reason }: Hold): boolean =>
+  gate === 'calendar' || reason.includes(' with: controller ');
 
 /** Whether an event is progress that a person wants to read, rather than bookkeeping. `run` includes the event. */
 export function isProgress({ body }: StoredEvent, run: RunView, medium: Medium): boolean {

@@ -108,3 +108,8 @@ test('the remarks of the printed plan are not repeated', () => {
   const [old, fresh] = ['old', 'new'].map((note) => ({ event: 'noted', about: 'db', note }));
   expect(watch(lineView, [old, fresh], { plan: { notes: [old] } })).toEqual(['db | new']);
 });
+
+test.each([lineView, terminalView])('a wait for the operator appears at once, and only once (%#)', (view) => {
+  const request = 'the first hosts have passed; continue with: controller runs promote r-1';
+  expect(watch(view, [held('db@a goes first', request), held(request)])).toEqual([`b | db | waiting: ${request}`]);
+});

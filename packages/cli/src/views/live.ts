@@ -1,8 +1,9 @@
 import type { StoredEvent } from '@rolecall/protocol';
 import { emptyRun, follow, type RunView } from '@rolecall/protocol/run-view';
-import { isProgress, type Medium } from './brief-progress.ts';
+import { pasteable } from '../hints/pasteable.ts';
+import { isProgress, type Medium, needsOperator } from './brief-progress.ts';
 import { LONG_WAIT_MS, LongWaits } from './long-waits.ts';
-import { type Progress, progressLines, progressOf } from './progress.ts';
+import { type Progress, progressAbout, progressLines, progressOf } from './progress.ts';
 import { type Style, styleFor } from './style.ts';
 import { QUIET_MS, treeLines } from './tree.ts';
 
@@ -28,9 +29,16 @@ export interface LiveOptions {
 /** Returns a function that formats the events which a view prints. */
 function narrator(style: Style, medium: Medium, { verbose = false, plan }: LiveOptions) {
   const said = new Set(plan?.notes.map(({ about, note }) => `${about} ${note}`));
+  const requests = new Set<string>();
   return (event: StoredEvent, run: RunView): Progress | undefined => {
     const { body } = event;
     if (body.event === 'noted' && said.delete(`${body.about} ${body.note}`)) return undefined;
+    const request = !verbose && body.event === 'held' ? body.holds.find(needsOperator)?.reason : undefined;
+    if (request !== undefined && 'instance' in body) {
+      if (requests.has(request)) return undefined;
+      requests.add(request);
+      return progressAbout(body.instance, `waiting: ${pasteable(request)}`);
+    }
     return verbose || isProgress(event, run, medium) ? progressOf(event, style, run) : undefined;
   };
 }

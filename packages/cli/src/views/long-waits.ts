@@ -2,6 +2,7 @@ import { partsOfInstance } from '@rolecall/protocol/id-parts';
 import { instanceStatusOf } from '@rolecall/protocol/instance-status';
 import type { InstanceView, RunView } from '@rolecall/protocol/run-view';
 import { pasteable } from '../hints/pasteable.ts';
+import { needsOperator } from './brief-progress.ts';
 import { type Progress, progressAbout, whyText } from './progress.ts';
 
 /** A shorter wait is not worth a line in a log. */
@@ -34,7 +35,7 @@ export class LongWaits {
 
 function waitOf(view: InstanceView, run: RunView): string | undefined {
   const { word, about } = instanceStatusOf(view, run);
-  if (about === '' || view.soak !== undefined) return undefined;
+  if (about === '' || view.soak !== undefined || view.holds.some(needsOperator)) return undefined;
   // Nobody is waiting for an instance that has nothing to do.
   if (word === 'waiting' && view.planned?.outcome !== 'ok') return `waiting: ${pasteable(whyText(about))}`;
   return word === 'probing' ? `still checking: ${whyText(about)}` : undefined;

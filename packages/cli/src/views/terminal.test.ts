@@ -37,10 +37,8 @@ const runOf = (changes: readonly object[], ...warnings: object[]): RunView =>
 test("sums up an installed role's new files, and names the units of the plan and the recap", () => {
   expect(planText(runOf(internal), { style: terminal, diff: false }).split('\n')).toEqual([
     'redis: new on a',
-    '',
     'redis@a',
     '  + 3 new files and directories',
-    '',
     'Nothing is restarted or removed.',
     'Plan: 3 resources to create, 2 unchanged.',
     '',

@@ -25,7 +25,7 @@ test('a probe that passed before fails early if it is rejected although nothing 
     outcome: 'failed',
     fault: {
       code: 'not_up',
-      message: expect.stringContaining('HTTP 403; it passed before this change, and nothing was restarted'),
+      message: expect.stringContaining('HTTP 403; nothing was restarted'),
     },
   });
 });

@@ -1,7 +1,7 @@
 import { ALL_AT_ONCE } from '../rollout-choices.ts';
 import type { InstanceView } from '../run-view.ts';
-import { sharedReasons } from '../service-change.ts';
-import { hostOf, type UsePlan } from './use-plan.ts';
+import { changesAllTogether } from '../service-change.ts';
+import { happenings, hostOf, isNewMember, type UsePlan } from './use-plan.ts';
 
 /** How a restart or a reboot moves through the hosts. */
 export interface Pace {
@@ -12,16 +12,25 @@ export interface Pace {
 }
 
 const restartsTogether = ({ node, planned }: InstanceView): boolean =>
-  node?.together === true || sharedReasons(planned?.changes ?? [], node?.togetherOn).length > 0;
+  node !== undefined && (node.together === true || changesAllTogether(node, planned?.changes ?? []));
+
+/** Whether a member cannot stand in for the others, because it is new, leaving, offline or stopped. */
+const isOutOfService = (member: InstanceView): boolean =>
+  isNewMember(member) ||
+  member.node?.gone === true ||
+  member.planned?.outcome === 'unreachable' ||
+  happenings([member], 'start').length > 0;
 
 const limitOf = ({ node, interrupts = [] }: InstanceView): number =>
   Math.min(node?.maxUnavailable ?? ALL_AT_ONCE, ...interrupts.map(({ maxUnavailable }) => maxUnavailable));
 
 /** Returns how the scheduler will take turns among these members of a use. */
 export function paceOf({ members: all, decided, rollout }: UsePlan, members: readonly InstanceView[]): Pace {
+  const restarting = new Set(members);
+  const absent = all.filter((member) => !restarting.has(member) && isOutOfService(member));
   // With --limit, only the decision still lists every member.
-  const size = Math.max(all.length, decided?.order.length ?? 0);
-  if (members.some(restartsTogether)) return { isRolling: false, text: members.length > 1 ? 'together' : '' };
+  const size = Math.max(all.length, decided?.order.length ?? 0) - absent.length;
+  if (all.some(restartsTogether)) return { isRolling: false, text: members.length > 1 ? 'together' : '' };
   const limit = members.reduce((highest, member) => Math.max(highest, limitOf(member)), 1);
   const hosts = new Set(members.map(hostOf));
   const batches = (rollout?.batches ?? []).map((batch) => batch.hosts.filter((host) => hosts.has(host)).length);

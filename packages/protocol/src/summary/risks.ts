@@ -1,4 +1,5 @@
 import { machineryOf } from '../machinery.ts';
+import { transactionsOf } from '../package-transaction.ts';
 import type { InstanceView } from '../run-view.ts';
 import { paceOf } from './pace.ts';
 import { hostsOf, listed } from './phrases.ts';
@@ -38,8 +39,13 @@ function interruptions(plan: UsePlan, does: 'restart' | 'reboot'): Found {
   const subject = does === 'reboot' ? `a reboot of ${hosts}` : `${listed(found.names)} on ${hosts}`;
   const paced = text === '' ? subject : `${subject}, ${text}`;
   return isRolling
-    ? [{ kind: 'restart', text: `${paced}; clients reconnect, and the other hosts keep serving` }]
-    : [{ kind: 'downtime', text: `${paced}, until ${found.members.length === 1 ? 'it is' : 'they are'} back` }];
+    ? [{ kind: 'restart', text: `${paced}; clients reconnect, and the other hosts stay up` }]
+    : [
+        {
+          kind: 'downtime',
+          text: `${paced}, until ${found.members.length * found.names.length === 1 ? 'it is' : 'they are'} back`,
+        },
+      ];
 }
 
 const stops = ({ changing }: UsePlan): Found =>
@@ -53,6 +59,22 @@ function upgrades({ changing }: UsePlan): Found {
   if (found === undefined) return [];
   const packages = `${found.names.length === 1 ? 'the package' : 'the packages'} ${listed(found.names)}`;
   return [{ kind: 'restart', text: `${packages} may restart services on ${hostsOf(found.members)}` }];
+}
+
+/** Only the agent sees what a command spells out. */
+function commandStops({ changing }: UsePlan): Found {
+  const found = changing.flatMap((member) =>
+    (member.planned?.warnings ?? []).flatMap(({ kind, key, code, sentence }) => {
+      if (code === 'reload_restarts') return { member, text: `${key}, which reloads by restarting,` };
+      return code === 'may_stop_services'
+        ? { member, text: `${listed([`${kind} ${key}`])} ${sentence.replace(/^it /, '')}` }
+        : [];
+    }),
+  );
+  return [...Map.groupBy(found, ({ text }) => text)].map(([text, group]) => ({
+    kind: 'restart',
+    text: `${text} on ${hostsOf(group.map(({ member }) => member))}`,
+  }));
 }
 
 function irreversible({ members, changing, jobs }: UsePlan): Found {
@@ -72,7 +94,7 @@ const isUnknown = ({ planned }: InstanceView): boolean =>
   planned !== undefined &&
   (planned.outcome === 'skipped' ||
     planned.outcome === 'unreachable' ||
-    planned.changes.some(({ unknown }) => unknown));
+    planned.changes.some((change) => change.unknown || transactionsOf(change).some((it) => it.unknown !== undefined)));
 
 function unknowns({ members }: UsePlan): Found {
   const open = members.filter(isUnknown);
@@ -86,6 +108,7 @@ export const risksOf = (plan: UsePlan): readonly Risk[] =>
     ...interruptions(plan, 'reboot'),
     ...interruptions(plan, 'restart'),
     ...upgrades(plan),
+    ...commandStops(plan),
     ...irreversible(plan),
     ...unknowns(plan),
   ].map((risk) => ({ ...risk, use: plan.use }));

@@ -1,4 +1,4 @@
-import { machineryOf } from '../machinery.ts';
+import { foldOf } from '../change-folds.ts';
 import type { InstanceView } from '../run-view.ts';
 import { paceOf } from './pace.ts';
 import { counted, hostsOf, listed } from './phrases.ts';
@@ -25,7 +25,9 @@ function firstApply(plan: UsePlan, added: readonly InstanceView[]): string {
 
 function restarts(plan: UsePlan, verb: string, { members }: Happening): string {
   const { text } = paceOf(plan, members);
-  const isInTurn = text === 'one at a time' && members.length <= MAX_IN_ORDER;
+  // Members that interrupt another role's cluster follow that cluster's order, which may change on the way.
+  const hasOwnOrder = members.every(({ interrupts = [] }) => interrupts.length === 0);
+  const isInTurn = text === 'one at a time' && hasOwnOrder && members.length <= MAX_IN_ORDER;
   const hosts = isInTurn ? members.map(hostOf).join(', then ') : hostsOf(members);
   return members.length === 1 ? `${verb} ${hosts}` : `${verb} ${members.length} hosts, ${text} (${hosts})`;
 }
@@ -36,10 +38,11 @@ function serviceClauses(plan: UsePlan, settled: readonly InstanceView[]): readon
   const restart = anyHappening(changing, 'restart');
   const reboot = anyHappening(changing, 'reboot');
   const upgrade = anyHappening(changing, 'upgrade');
+  const drain = restart?.members.some(({ planned }) => planned?.drains) ? roleSentence(plan, 'restart') : undefined;
   return [
     ...(upgrade ? [`changes the version of ${counted(upgrade.names.length, 'package')}`] : []),
     ...(restart ? [restarts(plan, `restarts ${listed(restart.names)} on`, restart)] : []),
-    ...(restart && roleSentence(plan, 'restart') ? [roleSentence(plan, 'restart') ?? ''] : []),
+    ...(drain === undefined ? [] : [drain]),
     ...(reboot ? [restarts(plan, 'reboots', reboot)] : []),
     ...happenings(changing, 'reload').map(on('reloads')),
     ...happenings(settled, 'stop').map(on('stops')),
@@ -50,7 +53,7 @@ function serviceClauses(plan: UsePlan, settled: readonly InstanceView[]): readon
 /** Describes the changes that touch no service, as in `changes 2 resources on web-[1-2]`. */
 function otherChanges(members: readonly InstanceView[]): string {
   const changes = members.flatMap(({ planned }) => planned?.changes ?? []);
-  const own = changes.filter((change) => machineryOf(change) === undefined);
+  const own = changes.filter((change) => foldOf(change, false) === undefined);
   const names = [...new Set(own.map(({ kind, key }) => `${kind} ${key}`))];
   const all = (...actions: readonly string[]): boolean => own.every(({ action }) => actions.includes(action));
   const what = names.length === 1 ? listed(names) : counted(names.length, 'resource');

@@ -1,3 +1,4 @@
+import { stopsInCommand } from '@rolecall/protocol/command-stops';
 import { type DiagnosticText, diagnostic } from '@rolecall/protocol/diagnostic';
 import { ResourceError } from '../contract/error.ts';
 import type { Host, PendingRestart } from '../contract/host.ts';
@@ -181,7 +182,13 @@ async function affects(
   const { params, state, going, back } = change;
   const stops = going || (back === undefined ? params.running : back.state?.running) === false;
   const isRestarted = params.restart !== 'later' && state?.owed?.some((entry) => entry.startsWith('restart')) === true;
-  if (!stops && !(state?.running === true && isRestarted)) return [];
+  if (!stops && state?.running !== true) return [];
+  if (!stops && !isRestarted)
+    return params.restart !== 'later' &&
+      state?.owed?.length &&
+      stopsInCommand(params.reloadCommand?.join(' ') ?? '').length > 0
+      ? [diagnostic('reload_restarts', 'reloading it restarts it')]
+      : [];
   const clients = await clientsOfUnit(host, unitName(params.name));
   return clients === ''
     ? []

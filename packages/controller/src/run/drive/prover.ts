@@ -109,7 +109,7 @@ export async function waitUntilHealthy(
         reportedAt = counted;
       }
       if (spent > limitMs) return why;
-      if (isRejected(failing)) return `${why}; it passed before this change, and nothing was restarted`;
+      if (isRejected(failing)) return `${why}; nothing was restarted, so waiting longer would not help`;
       const pause = probePause({ failures, elapsedMs: counted - began, probeMs: counted - probedAt, fleetProbes });
       await pauseFor(pause * (0.75 + Math.random() / 2), undefined, { signal: abort }).catch(() => undefined);
       updateElapsed();

@@ -1,4 +1,4 @@
-import { sharedReasons } from '@rolecall/protocol/service-change';
+import { changesAllTogether, sharedReasons } from '@rolecall/protocol/service-change';
 import { isFirstStart } from '../state/first-start.ts';
 import type { InstanceState } from '../state/instance-state.ts';
 import {
@@ -63,8 +63,7 @@ const COUNTED = {
   /** Needs a change that it will not get in this run. */
   leftOut: (member: InstanceState) => member.phase === 'ended' && isMissing(member) && member.planned?.outcome !== 'ok',
   /** Forces all members to change together, because the cluster has not formed or a shared resource is changing. */
-  forAll: (member: InstanceState) =>
-    member.togetherOn !== undefined && (!member.formed || sharedRestartReasons(member).length > 0),
+  forAll: (member: InstanceState) => changesAllTogether(member, member.planned?.changes ?? []),
   stopped: isStopped,
   /** Has been applied before, or takes over a service. */
   existing: (member: InstanceState) => !isFirstStart(member),

@@ -1,4 +1,6 @@
 import { partsOfInstance } from '@rolecall/protocol/id-parts';
+import { serviceActionOf } from '@rolecall/protocol/service-change';
+import { disturbanceOf } from '../../plan/index.ts';
 import type { InstanceState } from './instance-state.ts';
 import { wasTouched } from './instance-status.ts';
 import { patchIn } from './intent.ts';
@@ -32,8 +34,18 @@ export function probeNeed(run: RunState, instance: InstanceState): 'required' | 
   return batch !== null && !mayHoldServiceBack(instance) ? 'required' : 'advisory';
 }
 
+function onlyReloads({ planned }: InstanceState): boolean {
+  const disturbing = planned?.changes.filter((change) => disturbanceOf(change) !== undefined) ?? [];
+  return (
+    disturbing.length > 0 &&
+    disturbing.every((change) => change.kind === 'service' && serviceActionOf(change) === 'reload') &&
+    planned?.warnings.some(({ code }) => code === 'reload_restarts') !== true
+  );
+}
+
 /** A job or a command may restart anything without announcing it. */
-const mayHaveRestarted = (node: InstanceState): boolean => wasRestarted(node) || wasTouched(node) || node.begun;
+const mayHaveRestarted = (node: InstanceState): boolean =>
+  node.unproven === true || node.begun || ((wasRestarted(node) || wasTouched(node)) && !onlyReloads(node));
 
 /** Whether an instance may be waiting for a start: its own, one on its host, or that of a direct or indirect dependency. */
 export function mayBeStarting(run: RunState, instance: InstanceState): boolean {

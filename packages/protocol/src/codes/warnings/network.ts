@@ -34,6 +34,11 @@ export const NETWORK_WARNINGS = {
     meaning: 'The change stops or restarts something that clients are connected to now.',
     hint: 'apply when the clients can reconnect',
   },
+  reload_restarts: {
+    meaning: "The service's `reloadCommand` restarts it, so it is briefly unavailable.",
+    hint: 'apply when the clients can reconnect',
+    isNote: true,
+  },
   container_has_old_file: {
     meaning: 'A container keeps the file that it mounted, even after the file is replaced on the host.',
     hint: 'restart the container, or mount the directory instead of the file',

@@ -29,7 +29,7 @@ export function Disruptions({ page: { summary, disturbed } }: { readonly page: P
   const others = disturbed.filter((it) => it.how !== 'may stop' && !isNamed(it));
   return (
     <>
-      <Risks risks={risks} isHarmless={summary?.isHarmless === true && others.length === 0} />
+      <Risks risks={risks} isHarmless={summary?.isHarmless === true} />
       {others.length > 0 && <Lines disturbed={others} />}
       {possible.length > 0 && (
         <details>
