@@ -1,5 +1,4 @@
 import { readFileSync, writeFileSync } from 'node:fs';
-import { dirname } from 'node:path';
 import { type ChangedSite, changedSite } from './harness/changed-site.ts';
 import { out } from './harness/fleet.ts';
 import { EXAMPLE, type RedisFleet, startRedisFleet } from './harness/redis-fleet.ts';
@@ -13,19 +12,17 @@ const edit = (from: string, to: string) => writeFileSync(site.path, readFileSync
 
 const withoutVariableParts = (text: string) =>
   text
+    .replace(/[^\s(]*changed-\w+\/site\.ts/g, 'site.ts')
     .replace(/\d{8}-\d{6}-\w{5}/g, 'RUN')
+    .replace(/^((check|step) \S+ on) db-\d/gm, '$1 HOST')
     .replace(/ in [\d.]+ s/g, ' in N s')
-    .replace(/\b[0-9a-f]{8,64}\b/g, 'HASH')
-    .replace(/closes \d+ connections? from \d+ hosts?/g, 'closes N connections')
+    .replace(/\b(?=\d*[a-f])[0-9a-f]{8,64}\b/g, 'HASH')
+    .replace(/(closes|ends) \d.* \((?=db)/g, '$1 N connections (')
+    .replace(/\(\d+ B in/, '(N B in')
     .replace(/\d{4}-\d\d-\d\d[T ][\d:.]+Z?/g, 'TIME');
 
 async function controller(...args: string[]) {
-  const done = await redis.fleet.cli([...args, '-y'], { folder: dirname(site.path), timeoutMs: 900_000 });
-  if (process.env.SHOW)
-    (await import('node:fs')).appendFileSync(
-      '/tmp/logs/show.txt',
-      `\n$ ${args.join(' ')}\n${done.stdout}--- stderr\n${done.stderr}`,
-    );
+  const done = await redis.fleet.cli([...args, '-y'], { timeoutMs: 900_000 });
   lastRun = /^run (\S+)/m.exec(done.stdout)?.[1] ?? '';
   const plan = done.stdout.slice(0, done.stdout.search(/^Plan: /m)).split('\n');
   expect(done.stderr).not.toMatch(/waits: |needs to run|probe passed/);
@@ -45,16 +42,32 @@ afterAll(async () => {
 }, 120_000);
 
 test('a first apply', async () => {
-  const { exitCode, plan, output, log } = await controller('apply', 'site.ts');
+  const { exitCode, plan, output, log } = await controller('apply', site.path);
   expect(output).toMatchSnapshot();
   expect([exitCode, await redis.primary()]).toEqual([0, 'db-1']);
   expect(plan.length).toBeLessThanOrEqual(30);
   expect(log).not.toMatch(/rolecall-guard|\/usr\/local\/lib\/rolecall/);
 }, 900_000);
 
+test('a failure', async () => {
+  const invalid = "settings: { 'maxmemory-samples': 'many' }, ";
+  edit('maxMemory:', `${invalid}maxMemory:`);
+  const { exitCode, output } = await controller('apply', site.path);
+  edit(invalid, '');
+  expect(output).toMatchSnapshot();
+  expect(exitCode).toBe(4);
+}, 900_000);
+
+test('a removal', async () => {
+  edit("prometheus.on(['db-1'], { scrape: [nodes.outputs, cache.outputs] });", 'void [prometheus, nodes, cache];');
+  const { exitCode, output } = await controller('apply', site.path);
+  expect(output).toMatchSnapshot();
+  expect(exitCode).toBe(0);
+}, 900_000);
+
 test('a changed setting restarts the members in the order that the plan gives', async () => {
   edit("'256MiB'", "'300MiB'");
-  const { exitCode, plan, output } = await controller('apply', 'site.ts');
+  const { exitCode, plan, output } = await controller('apply', site.path);
   expect(output).toMatchSnapshot();
   expect(exitCode).toBe(0);
   expect(plan.length).toBeLessThanOrEqual(12);
@@ -67,29 +80,15 @@ test('a changed setting restarts the members in the order that the plan gives', 
 test('a rollback', async () => {
   edit("'300MiB'", "'256MiB'");
   const { exitCode, output } = await controller('rollback', lastRun);
-  expect(output).toMatchSnapshot();
+  // The sentinels chose the new primary, and so the order.
+  expect(output.replace(/\(db-\d, then db-\d, then db-\d\)/, '(ORDER)')).toMatchSnapshot();
   expect(exitCode).toBe(0);
-}, 900_000);
-
-test('a failure', async () => {
-  const invalid = "settings: { 'maxmemory-samples': 'many' }, ";
-  edit('maxMemory:', `${invalid}maxMemory:`);
-  const { exitCode, output } = await controller('apply', 'site.ts');
-  edit(invalid, '');
-  expect(output).toMatchSnapshot();
-  expect(exitCode).toBe(4);
 }, 900_000);
 
 test('a restore', async () => {
-  await controller('backup', 'redis', '--site', 'site.ts');
-  const { exitCode, output } = await controller('restore', 'redis', '--site', 'site.ts', '--from', 'redis.rdb');
-  expect(output).toMatchSnapshot();
-  expect(exitCode).toBe(0);
-}, 900_000);
-
-test('a removal', async () => {
-  edit("prometheus.on(['db-1'], { scrape: [nodes.outputs, cache.outputs] });", 'void [prometheus, nodes, cache];');
-  const { exitCode, output } = await controller('apply', 'site.ts');
+  expect((await controller('backup', 'redis', '--site', site.path)).exitCode).toBe(0);
+  expect((await controller('destroy', site.path)).exitCode).toBe(0);
+  const { exitCode, output } = await controller('restore', 'redis', '--site', site.path, '--from', 'latest');
   expect(output).toMatchSnapshot();
   expect(exitCode).toBe(0);
 }, 900_000);
