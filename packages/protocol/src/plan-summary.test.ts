@@ -98,6 +98,14 @@ test('a reload is named, and is no risk', () => {
   });
 });
 
+test('what a role says that it removes is a risk, although the plan only reloads', () => {
+  const role = decided({ decided: { planSummary: { removes: 'the site old.test' } } });
+  expect(linesOf(planOf(['a'], [pending('reload', 'nginx')], {}, role))).toEqual([
+    'reloads nginx on a',
+    'Removes: the site old.test on a',
+  ]);
+});
+
 test.each([
   ['new on a,b', decided({})],
   ['new cluster of 2; a starts it', decided({ founding: true, record: { founder: 'a' } })],
@@ -167,7 +175,11 @@ test.each([
     'Not known yet: its changes on a',
   ],
   ['a command', change('command', 'drop the cache', 'run'), 'Cannot be undone: command drop the cache'],
-  ['an unapproved change', { ...change('file', '/x', 'update'), unknown: true }, 'Not known yet: its changes on a'],
+  [
+    'an unapproved change',
+    { ...change('file', '/x', 'update'), unknown: true as const },
+    'Not known yet: its changes on a',
+  ],
 ])('%s is a risk', (_, risky, line) => {
   expect(linesOf(planOf(['a'], [risky])).slice(1)).toEqual([line]);
 });

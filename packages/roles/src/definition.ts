@@ -53,6 +53,8 @@ interface DecidedWarnings {
     readonly first?: string;
     /** Follows a restart, such as `the primary hands over first`. */
     readonly restart?: string;
+    /** Names what goes away although no resource is removed, such as `the site old.example`. Every operator sees it. */
+    readonly removes?: string;
   };
 }
 
@@ -138,7 +140,7 @@ export interface Definition<
    * in its `warnings`. `controller patch` holds back the packages in its `patchHolds`, a list of
    * `{ host, packages, reason }`. Its `unverifiedSettings` are the keys of the `settings` parameter that cannot be read
    * back, which plans name when they change. For other parameters, give a path such as `['nodes', 'db-1', 'key']`.
-   * Its `planSummary` has the phrases `first` and `restart` for the line that sums up the use in a plan.
+   * Its `planSummary` has the phrases `first`, `restart` and `removes` for the summary of a plan.
    *
    * Two keys speed up a first deployment, in which everything on all of the role's hosts is new. With
    * `startsTogether: true`, the members start at the same time, without a canary; if the role has an `order`, its first

@@ -1,6 +1,8 @@
 #!/bin/sh
-# usage: inspect REPLACED...
+# usage: inspect USE REPLACED...
 # Prints one word for each fact about this host's nginx. The REPLACED files are about to be removed.
+own=zz-rolecall-$1.conf
+shift
 replaced=" $* "
 [ -e /proc/net/if_inet6 ] && echo ipv6
 # The packages of nginx.org have only conf.d.
@@ -43,6 +45,7 @@ fi
 names_in() {
   grep -RhsoE '^[^#]*\bserver_name\s+[^;]+' "$@" | sed 's/.*server_name//' | grep -oE '[^[:space:]]+' | sort -u
 }
+names_in "/etc/nginx/sites-enabled/$own" "/etc/nginx/conf.d/$own" | sed 's/^/served=/'
 if [ -s /run/nginx.pid ]; then
   enabled=$(names_in /etc/nginx/sites-enabled /etc/nginx/conf.d/*.conf)
   names_in /etc/nginx/sites-available /etc/nginx/conf.d | grep -vxF -e "$enabled" | sed 's/^/disabled=/'

@@ -1,5 +1,6 @@
 import { testRole } from '@rolecall/roles/testing';
 import { params } from './params.ts';
+import { planSummary } from './plan-summary.ts';
 import { nginx } from './role.ts';
 import { hiddenDirectiveWarnings, hostWarnings } from './warnings.ts';
 
@@ -18,6 +19,12 @@ test.each([
 ])('a site on port %d of a host with "%s" disables the welcome page: %s', (port, findings, isDisabled) => {
   const resources = evaluated({ sites: { shop: { ...shop, port } } }, findings).resources();
   expect(resources.some(({ kind }) => kind === 'absent')).toBe(isDisabled);
+});
+
+test('the plan names the sites that are no longer served', () => {
+  const raw = 'server { server_name raw.test; }';
+  const served = ['shop.test', 'old.test', 'raw.test', 'old.test'];
+  expect(planSummary(params.parse({ raw, sites: { shop } }), served)).toEqual({ removes: 'the site old.test' });
 });
 
 test("a site's raw directives replace the defaults, and a location's replace the site's", () => {

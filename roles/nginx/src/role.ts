@@ -26,6 +26,7 @@ import {
 import { ownCertificate, sitesText, withStatus } from './config.ts';
 import { type Findings, ipv6Ports, portsOf, replacesDefault, valuesOf } from './listeners.ts';
 import { type Params, params } from './params.ts';
+import { planSummary } from './plan-summary.ts';
 import { rhelResources } from './rhel.ts';
 import { hiddenDirectiveWarnings, hostWarnings } from './warnings.ts';
 
@@ -42,6 +43,7 @@ interface Decision {
   /** The output of inspect.sh, for each host that could be inspected. */
   readonly found: Readonly<Record<string, Findings>>;
   readonly warnings: readonly DiagnosticText[];
+  readonly planSummary: { readonly removes?: string };
   readonly startsTogether: true;
   readonly startsWithout?: readonly string[];
 }
@@ -73,7 +75,11 @@ function decide({
     ...found.flatMap(([host, facts]) => hostWarnings(options, host, facts)),
   ];
   const early = mayReadOthersFiles(options) ? {} : { startsWithout: ['proxy'] };
-  return { found: Object.fromEntries(found), warnings, startsTogether: true, ...early };
+  const served = found.flatMap(([, facts]) => valuesOf(facts, 'served'));
+  // The names change during the apply, and a decision must not.
+  const lasting = found.map(([host, facts]) => [host, facts.filter((fact) => !fact.startsWith('served='))] as const);
+  const summary = planSummary(options, served);
+  return { found: Object.fromEntries(lasting), warnings, planSummary: summary, startsTogether: true, ...early };
 }
 
 /** Returns undefined if no site uses ACME. */
@@ -187,8 +193,8 @@ export const nginx = defineRole({
     listens: [{ name: 'status', port: 8405, param: 'statusPort', unit: 'nginx.service' }],
   },
   observe: {
-    setup: ({ params: { replaces } }: HostContext<Params>) =>
-      ask.command(['sh', '-c', INSPECT, 'inspect', ...replaces], {
+    setup: ({ use, params: { replaces } }: HostContext<Params>) =>
+      ask.command(['sh', '-c', INSPECT, 'inspect', use, ...replaces], {
         reads: 'everything',
         timeoutMs: 60_000,
         parse: ({ stdout }): readonly string[] => stdout.split('\n').filter(Boolean),

@@ -3,7 +3,7 @@ import { transactionsOf } from '../package-transaction.ts';
 import type { InstanceView } from '../run-view.ts';
 import { paceOf } from './pace.ts';
 import { hostsOf, listed } from './phrases.ts';
-import { anyHappening, happenings, isBlankInstall, type UsePlan } from './use-plan.ts';
+import { anyHappening, happenings, isBlankInstall, roleSentence, type UsePlan } from './use-plan.ts';
 
 /** Something in a plan that can hurt. `unknown` is a part that could not be planned, and may do any of the others. */
 export interface Risk {
@@ -29,6 +29,11 @@ function removals({ changing }: UsePlan): Found {
   return removal
     ? [{ kind: 'removal', text: `${listed(byWeight(removal.names))} on ${hostsOf(removal.members)}` }]
     : [];
+}
+
+function roleRemovals(plan: UsePlan): Found {
+  const what = roleSentence(plan, 'removes');
+  return what && plan.changing.length > 0 ? [{ kind: 'removal', text: `${what} on ${hostsOf(plan.changing)}` }] : [];
 }
 
 function interruptions(plan: UsePlan, does: 'restart' | 'reboot'): Found {
@@ -103,6 +108,7 @@ function unknowns({ members }: UsePlan): Found {
 
 export const risksOf = (plan: UsePlan): readonly Risk[] =>
   [
+    ...roleRemovals(plan),
     ...removals(plan),
     ...stops(plan),
     ...interruptions(plan, 'reboot'),

@@ -2,16 +2,18 @@ import { foldOf } from '../change-folds.ts';
 import type { InstanceView } from '../run-view.ts';
 import { paceOf } from './pace.ts';
 import { counted, hostsOf, listed } from './phrases.ts';
-import { anyHappening, type Happening, happenings, hostOf, isNewMember, type UsePlan } from './use-plan.ts';
+import {
+  anyHappening,
+  type Happening,
+  happenings,
+  hostOf,
+  isNewMember,
+  roleSentence,
+  type UsePlan,
+} from './use-plan.ts';
 
 /** A longer order says less than the folded names. */
 const MAX_IN_ORDER = 7;
-
-/** A role adds to the summary by returning `planSummary` from `decide`. */
-function roleSentence({ decided }: UsePlan, when: 'first' | 'restart'): string | undefined {
-  const sentence = Object(decided?.decided.planSummary)[when];
-  return typeof sentence === 'string' && sentence !== '' ? sentence : undefined;
-}
 
 function firstApply(plan: UsePlan, added: readonly InstanceView[]): string {
   const { members, decided } = plan;

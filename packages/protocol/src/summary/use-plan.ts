@@ -24,6 +24,12 @@ export interface Happening {
 
 export const hostOf = ({ instance }: InstanceView): string => partsOfInstance(instance).host;
 
+/** A role adds to the summary by returning `planSummary` from `decide`. */
+export function roleSentence({ decided }: UsePlan, when: 'first' | 'restart' | 'removes'): string | undefined {
+  const sentence = Object(decided?.decided.planSummary)[when];
+  return typeof sentence === 'string' && sentence !== '' ? sentence : undefined;
+}
+
 const isChanging = ({ planned }: InstanceView): boolean => planned?.outcome === 'changed';
 
 function inOrder(members: readonly InstanceView[], rollout: UsePlan['rollout']): readonly InstanceView[] {

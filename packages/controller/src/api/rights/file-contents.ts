@@ -7,6 +7,7 @@ import type {
   Output,
   PlanPage,
   RunEvent,
+  RunEventOf,
   Simulation,
   SiteDocument,
 } from '@rolecall/protocol';
@@ -90,10 +91,15 @@ function inFault(fault: Fault): Fault {
 const inFaultOf = <T extends object>(holder: T): T =>
   'fault' in holder && holder.fault ? { ...holder, fault: inFault(holder.fault as Fault) } : holder;
 
+/** Roles often copy file contents into their decisions. Without `removes`, the plan would look harmless. */
+function inDecision(event: RunEventOf<'decided'>): RunEvent {
+  const { removes } = Object(event.decided.planSummary);
+  return { ...event, decided: removes === undefined ? {} : { planSummary: { removes } } };
+}
+
 function inEvent(event: RunEvent, mayRead: MayRead): RunEvent {
   if ('instance' in event && mayRead(hostOf(event.instance))) return event;
-  // Roles often copy file contents into their decisions.
-  if (event.event === 'decided') return event.order.every((host) => mayRead(host)) ? event : { ...event, decided: {} };
+  if (event.event === 'decided') return event.order.every((host) => mayRead(host)) ? event : inDecision(event);
   if (event.event === 'planned') {
     const simulated = event.simulated && inSimulation(event.simulated);
     return inFaultOf({ ...event, changes: event.changes.map(inChange), simulated });
