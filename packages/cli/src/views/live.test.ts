@@ -98,15 +98,15 @@ test('a wait appears once, if it is long, with its main reason', () => {
 });
 
 test('a probe that keeps failing appears once', () => {
-  const probed = (why) => ({ event: 'probed', instance: 'db@a', probe: 'probe', holds: false, why });
+  const probed = (why: string) => ({ event: 'probed', instance: 'db@a', probe: 'probe', holds: false, why });
   expect(watch(lineView, [probed('loading 1%'), 20, probed('loading 2%'), 20])).toEqual([
     'a | db | still checking: loading 1%',
   ]);
 });
 
 test('the remarks of the printed plan are not repeated', () => {
-  const [old, fresh] = ['old', 'new'].map((note) => ({ event: 'noted', about: 'db', note }));
-  expect(watch(lineView, [old, fresh], { plan: { notes: [old] } })).toEqual(['db | new']);
+  const noted = (note: string) => ({ event: 'noted', about: 'db', note });
+  expect(watch(lineView, [noted('old'), noted('new')], { plan: { notes: [noted('old')] } })).toEqual(['db | new']);
 });
 
 test.each([lineView, terminalView])('a wait for the operator appears at once, and only once (%#)', (view) => {
