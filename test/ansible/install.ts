@@ -49,13 +49,14 @@ export function installPasslib(): string {
   return once(directory, () => run(join(installAnsible('2.19'), 'pip'), 'install', '--target', directory, 'passlib'));
 }
 
-/** Unpacks ansible.posix from PyPI's `ansible` package, and returns a directory for ANSIBLE_COLLECTIONS_PATH. */
-export function installPosixCollection(): string {
-  const directory = join(CACHE, 'collections');
+/** Unpacks ansible.posix and community.general from PyPI's `ansible` package, and returns a directory for ANSIBLE_COLLECTIONS_PATH. */
+export function installCollections(): string {
+  const directory = join(CACHE, 'posix-and-general');
   return once(directory, () => {
     run(join(installAnsible('2.19'), 'pip'), 'download', '--no-deps', '--dest', directory, 'ansible==12.0.0');
     const wheel = join(directory, 'ansible-12.0.0-py3-none-any.whl');
-    run('unzip', '-q', wheel, 'ansible_collections/ansible/posix/*', '-d', directory);
+    const collections = ['ansible/posix', 'community/general'].map((name) => `ansible_collections/${name}/*`);
+    run('unzip', '-q', wheel, ...collections, '-d', directory);
     rmSync(wheel);
   });
 }

@@ -6,7 +6,7 @@ import { type Fleet, out } from '../fleet/harness/fleet.ts';
 import { type CommandResult, run } from '../lab/machine/command.ts';
 import { ensurePackages } from '../lab/requirements.ts';
 import { startAnsibleFleet } from './hosts.ts';
-import { installAnsible, installPasslib, installPosixCollection } from './install.ts';
+import { installAnsible, installCollections, installPasslib } from './install.ts';
 
 const PACKAGES = ['sudo', 'acl', 'file', 'rsync'];
 
@@ -40,7 +40,7 @@ export async function startTransports(): Promise<Transports> {
     `ANSIBLE_REMOTE_TMP=${local}`,
     `ANSIBLE_ASYNC_DIR=${local}`,
     `PYTHONPATH=${installPasslib()}`,
-    `ANSIBLE_COLLECTIONS_PATH=${installPosixCollection()}`,
+    `ANSIBLE_COLLECTIONS_PATH=${installCollections()}`,
     'LC_ALL=C.UTF-8',
     'ANSIBLE_NOCOLOR=1',
     'ANSIBLE_GATHERING=explicit',

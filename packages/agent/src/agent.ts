@@ -22,6 +22,7 @@ import { ControllerClock } from './apply/work/controller-clock.ts';
 import { detectCrashLoop } from './apply/work/crash-loop.ts';
 import type { WorkDeps } from './apply/work/deps.ts';
 import { InputForwarder } from './apply/work/input-forwarder.ts';
+import { ConnectionKeeper } from './apply/work/keep-connection.ts';
 import { type AnswerAsk, Questions } from './apply/work/questions.ts';
 import { RanCommands } from './apply/work/ran-commands.ts';
 import { fetchAppliedCatalogs, fetchBlob, identityOf } from './connection/client.ts';
@@ -60,7 +61,7 @@ export interface AgentOptions {
     certificates: () => Promise<readonly string[]>,
     facts: () => Facts | undefined,
   ) => Promise<Details>;
-  /** Whether to watch the managed files and units of the real host for changes. */
+  /** Whether to watch the real host's managed files, units and packet filter for changes. */
   readonly watchesHost?: boolean;
   readonly answerAsk: AnswerAsk;
   readonly activity?: WorkDeps['activity'];
@@ -171,7 +172,8 @@ export function startAgent(options: AgentOptions): Agent {
       },
       message: (message) => {
         if (message.type === 'plan') watcher?.planned(message);
-        if (message.type === 'exchange') void forwardExchange(settings.runFolder, message).then(link.reply);
+        if (message.type === 'exchange')
+          void forwardExchange(settings.runFolder, hostContext.link.controller, message).then(link.reply);
         else handle(message);
       },
       isDiskFull: () => isDiskFull(settings.stateFolder),
@@ -219,6 +221,9 @@ export function startAgent(options: AgentOptions): Agent {
     commands: options.commands,
     restartLedger: options.restartLedger,
     activity: options.activity,
+    connection: options.watchesHost
+      ? new ConnectionKeeper(() => hostContext.link.controller, settings.runFolder, log)
+      : undefined,
     deaths: detectCrashLoop(settings, journal.state.active[0]),
     clock,
     log,

@@ -143,6 +143,9 @@ export const MAX_DOWNLOADS = 1_500;
 /** First revision in which a preparation can have `install`. */
 export const REVISION_OF_EARLY_INSTALLS = 19;
 
+/** First revision in which agents undo any step's firewall rules if they cut it off, unless `mayDisconnect` is set. */
+export const REVISION_OF_FILTER_GUARD = 19;
+
 /** First revision in which agents check for side effects, undo failed restarts, and read settings back. */
 export const REVISION_OF_SIDE_EFFECTS = 15;
 

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { HostName, RunId, UseName } from './ids.ts';
-import { BATCH_PERCENT, FAILURE_ACTIONS, MAX_SOAK_MS, SOAK_CHECKS } from './rollout-choices.ts';
+import { BATCH_PERCENT, FAILURE_ACTIONS, MAX_SOAK_MS, SKIPPABLE_CHECKS } from './rollout-choices.ts';
 import { StopPatterns } from './side-effects.ts';
 
 const hostCount = (min: number) => z.int({ error: `expected a whole number of hosts, at least ${min}` }).min(min);
@@ -12,7 +12,7 @@ export const BatchSize = z.union([z.int({ error: BAD_BATCH }).min(1), z.string()
 });
 export type BatchSize = z.infer<typeof BatchSize>;
 
-export const SoakCheck = z.enum(SOAK_CHECKS);
+export const SoakCheck = z.enum(SKIPPABLE_CHECKS);
 export type SoakCheck = z.infer<typeof SoakCheck>;
 
 const timeOfDay = z.string().regex(/^(([01]\d|2[0-3]):[0-5]\d|24:00)$/, "expected a time of day, such as '09:30'");

@@ -86,6 +86,8 @@ export const ToAgent = z.discriminatedUnion('type', [
     packages: PackageRules.optional(),
     exclusive: ExclusiveRules.optional(),
     checks: EffectChecks.optional(),
+    /** Keeps firewall rules that cut the agent off. */
+    mayDisconnect: z.literal(true).optional(),
     /** As in a plan. Omitted for jobs and drills. */
     siblings: z
       .array(

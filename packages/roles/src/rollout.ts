@@ -75,7 +75,10 @@ export interface RolloutInput {
    * @example ['cron.service', 'tcp/8080', 'container/build-*']
    */
   readonly mayStop?: readonly string[];
-  /** Checks that the soak skips. `units` and `listeners` also apply to the check for side effects. */
+  /**
+   * Checks that the soak skips. `units` and `listeners` also apply to the check for side effects. `connection` keeps
+   * firewall rules that cut the agent off.
+   */
   readonly skipChecks?: readonly SoakCheck[];
   /**
    * A query that each changed host sends during its soak. The host is unhealthy if it returns any series. `$host` and

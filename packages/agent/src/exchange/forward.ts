@@ -4,6 +4,7 @@ import { text } from 'node:stream/consumers';
 import type { FromAgentOf, ToAgentOf } from '@rolecall/protocol';
 import { messageOf } from '../error.ts';
 import { startWorkerUnit } from '../host/commands/unit.ts';
+import type { Endpoint } from '../host/packet-filter/reach.ts';
 
 const TIMEOUT_MS = 30_000;
 
@@ -13,6 +14,7 @@ const TIMEOUT_MS = 30_000;
  */
 export async function forwardExchange(
   runDirectory: string,
+  controller: Endpoint,
   { id, worker, body, start }: ToAgentOf<'exchange'>,
 ): Promise<FromAgentOf<'exchanged'>> {
   const directory = `${runDirectory}/workers`;
@@ -23,7 +25,7 @@ export async function forwardExchange(
       return reply((await text(connect({ path, signal: AbortSignal.timeout(TIMEOUT_MS) }).end(body))) || '{}');
     mkdirSync(directory, { recursive: true, mode: 0o700 });
     writeFileSync(`${path}.cjs`, body);
-    await startWorkerUnit([process.execPath, `${path}.cjs`, path]);
+    await startWorkerUnit([process.execPath, `${path}.cjs`, path, controller.host, String(controller.port)]);
     return reply();
   } catch (error) {
     const isAbsent = (error as NodeJS.ErrnoException).syscall === 'connect';

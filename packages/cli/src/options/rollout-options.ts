@@ -1,6 +1,6 @@
 import type { BatchSize, RolloutOptions, SoakCheck } from '@rolecall/protocol';
 import { parseDuration } from '@rolecall/protocol/duration';
-import { BATCH_PERCENT, FAILURE_ACTIONS, MAX_SOAK_MS, SOAK_CHECKS } from '@rolecall/protocol/rollout-choices';
+import { BATCH_PERCENT, FAILURE_ACTIONS, MAX_SOAK_MS, SKIPPABLE_CHECKS } from '@rolecall/protocol/rollout-choices';
 import { type Command, InvalidArgumentError, Option } from 'commander';
 
 /** The parsed rollout options of a command. */
@@ -46,8 +46,8 @@ function parseSoak(text: string): number {
 }
 
 function parseChecks(text: string, previous: readonly SoakCheck[] = []): SoakCheck[] {
-  const named = text.split(',').map((name) => SOAK_CHECKS.find((known) => known === name));
-  if (named.includes(undefined)) throw new InvalidArgumentError(`Expected some of: ${SOAK_CHECKS.join(', ')}.`);
+  const named = text.split(',').map((name) => SKIPPABLE_CHECKS.find((known) => known === name));
+  if (named.includes(undefined)) throw new InvalidArgumentError(`Expected some of: ${SKIPPABLE_CHECKS.join(', ')}.`);
   return [...new Set([...previous, ...named.filter((name) => name !== undefined)])];
 }
 
@@ -71,7 +71,7 @@ export const batchOptions = (command: Command): Command =>
     )
     .option('--by <label>', 'go through the hosts one value of this label at a time, for example zone')
     .option('--soak <duration>', 'watch each changed host for this long before continuing', parseSoak)
-    .option('--skip-checks <checks>', `skip these checks of changed hosts: ${SOAK_CHECKS.join(', ')}`, parseChecks)
+    .option('--skip-checks <checks>', `skip these checks of changed hosts: ${SKIPPABLE_CHECKS.join(', ')}`, parseChecks)
     .option('--max-failed <count>', 'start no more hosts after this many failures (default: 1)', hostCount(1))
     .addOption(
       new Option('--on-failure <action>', 'what to do at that limit (default: stop)').choices(FAILURE_ACTIONS),

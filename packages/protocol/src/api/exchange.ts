@@ -12,7 +12,13 @@ export const ExchangeRequest = z.strictObject({
   process: z.string().min(1).max(64),
   /** Runs a command in the user's shell and home directory, as sshd does. */
   start: z
-    .strictObject({ command: z.string().max(131_072), user: z.string().min(1).max(256), tty: z.boolean() })
+    .strictObject({
+      command: z.string().max(131_072),
+      user: z.string().min(1).max(256),
+      tty: z.boolean(),
+      /** Keeps firewall rules that cut the agent off. */
+      mayDisconnect: z.literal(true).optional(),
+    })
     .optional(),
   /** `last` closes standard input, unless it is a terminal. */
   input: z.strictObject({ at: offset, bytes: chunk, last: z.boolean() }).optional(),

@@ -10,6 +10,7 @@ import type { SimulationRequest } from '../simulate/request.ts';
 import type { SnapshotStore } from '../snapshots/store.ts';
 import type { ControllerClock } from './controller-clock.ts';
 import type { CrashRecord } from './crash-loop.ts';
+import type { ConnectionKeeper } from './keep-connection.ts';
 import type { RanCommands } from './ran-commands.ts';
 
 /**
@@ -29,6 +30,7 @@ export interface WorkDeps {
   /** The runs that have refreshed the package lists. */
   readonly packageLists?: ListRefreshes | undefined;
   readonly activity?: ActivityReader | undefined;
+  readonly connection?: ConnectionKeeper | undefined;
   readonly binding: Binding;
   readonly commands: Commands;
   readonly restartLedger: PendingRestartLedger;

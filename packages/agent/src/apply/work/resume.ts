@@ -44,6 +44,11 @@ async function recoverPhase(
   const id = workId(work.message.assignment, bound.index);
   let last: Settled | undefined;
   for (const command of await commands.startedFor(id)) last = await commands.settle(command, binding.onOutput);
+  try {
+    await parts.connection?.resume(id);
+  } catch (error) {
+    return { at: 'failed', change: interrupted, fault: faultOf(error, bound.hide) };
+  }
   if (bound.provider.action === 'run' && last !== undefined) {
     const phase = afterCommand(bound, last, interrupted);
     if (phase !== undefined) return phase;

@@ -44,9 +44,10 @@ export async function runAssignment(
   const isWhole = stage === 'converge';
   const { hide, ...bound } = await bindWork(task, { past, leftovers, isWhole }, parts);
   const { onOutput, hostFor } = parts.binding;
-  const checked = (await withUpcomingWatchers(bound.resources, task, parts)).map((resource) =>
-    withQuarantineCheck(resource, partsOfAssignment(assignment), parts),
-  );
+  const connection = work.message.mayDisconnect ? undefined : parts.connection;
+  const checked = (await withUpcomingWatchers(bound.resources, task, parts))
+    .map((resource) => withQuarantineCheck(resource, partsOfAssignment(assignment), parts))
+    .map((resource) => connection?.wrap(resource, assignment) ?? resource);
   const unscoped = { resources: checked, host: hostFor({ id: assignment, hide, onOutput }) };
   const { resources, host, withResult } = withPackageScope(unscoped, work.message.packages, {
     isStaging: catalog.prepares !== undefined,

@@ -1,12 +1,17 @@
 // Runs Ansible's processes on a host. The controller sends this program on demand, so it is not part of the agent.
 import { rmSync } from 'node:fs';
 import { connect, createServer } from 'node:net';
+import { FilterGuard } from '../../host/packet-filter/guard.ts';
 import { Processes } from './processes.ts';
 
 const IDLE_MS = 60_000;
 
-const [, , path = ''] = process.argv;
-const processes = new Processes();
+// Older agents do not pass their controller's address.
+const [, , path = '', host, port] = process.argv;
+const optOut = 'set the variable rolecall_may_disconnect';
+const processes = new Processes(
+  host === undefined ? undefined : new FilterGuard({ controller: () => ({ host, port: Number(port) }), optOut }),
+);
 
 const server = createServer({ allowHalfOpen: true }, (socket) => {
   idle.refresh();
@@ -19,7 +24,8 @@ const server = createServer({ allowHalfOpen: true }, (socket) => {
     try {
       socket.end(JSON.stringify(await processes.exchange(JSON.parse(Buffer.concat(chunks).toString()))));
     } catch (error) {
-      socket.end(JSON.stringify({ failure: (error as Error).message.slice(0, 2_000) }));
+      const { message, hint } = error as Error & { readonly hint?: string };
+      socket.end(JSON.stringify({ failure: [message, hint].filter(Boolean).join('. ').slice(0, 2_000) }));
     }
   });
 });

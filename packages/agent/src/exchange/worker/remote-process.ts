@@ -19,19 +19,22 @@ export class RemoteProcess {
   #exitCode: number | null = null;
   #error: Error | undefined;
 
-  constructor(login: Login, tty: boolean) {
+  /** The exit is reported only after `check`, and not at all if that throws. */
+  constructor(login: Login, tty: boolean, check = async (): Promise<void> => {}) {
     this.#channel = tty ? startWithTerminal(login) : startWithPipes(login);
     const { child, stdin, stdout, stderr } = this.#channel;
     const notify = () => {
-      for (const check of this.#waiters) check();
+      for (const waiter of this.#waiters) waiter();
     };
     const fail = (error: Error) => {
       this.#error = error;
       notify();
     };
     child.on('error', fail).on('exit', (code, signal) => {
-      this.#exitCode = signal === null ? code : 128 + constants.signals[signal];
-      notify();
+      check().then(() => {
+        this.#exitCode = signal === null ? code : 128 + constants.signals[signal];
+        notify();
+      }, fail);
     });
     this.#stdout = new OutputBuffer(stdout.on('error', fail), notify);
     this.#stderr = new OutputBuffer(stderr.on('error', fail), notify);

@@ -74,6 +74,11 @@ options:
     env: [{name: ANSIBLE_TIMEOUT}, {name: ANSIBLE_SSH_TIMEOUT}]
     vars: [{name: ansible_ssh_timeout}]
     cli: [{name: timeout}]
+  may_disconnect:
+    description: Keeps firewall rules that cut the agent off from the controller.
+    type: boolean
+    default: false
+    vars: [{name: rolecall_may_disconnect}]
   ssh_args: {description: Always empty. C(synchronize) reads it.}
   ssh_common_args: {description: Always empty. C(synchronize) reads it.}
   ssh_extra_args: {description: Always empty. C(synchronize) reads it.}
@@ -217,6 +222,8 @@ class Connection(ConnectionBase):
     def _open(self, command, stdout, tty=False):
         target = self._target()
         start = {"command": command, "user": self.get_option("remote_user") or "root", "tty": tty}
+        if self.get_option("may_disconnect"):
+            start["mayDisconnect"] = True
         display.vvv(f"EXEC as {start['user']}: {command}", host=target["name"])
         with socket.socket(socket.AF_UNIX) as connection:
             connection.settimeout(SOCKET_TIMEOUT_SECONDS)

@@ -97,6 +97,7 @@ export class Dispatcher {
       ...(work.preparation && { preparation: work.preparation }),
       ...(exclusive && { exclusive }),
       ...(checks && { checks }),
+      ...(this.#effects.mayDisconnect(host, assignment) && { mayDisconnect: true }),
       ...(siblings && { siblings }),
     });
     if (isSent) this.#unsent.delete(assignment);

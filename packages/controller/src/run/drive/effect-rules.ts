@@ -1,6 +1,7 @@
 import {
   type AssignmentId,
   type EffectChecks,
+  type HostName,
   type InstanceId,
   REVISION_OF_SIDE_EFFECTS,
   type RolloutSettings,
@@ -9,6 +10,7 @@ import {
 import { diagnostic } from '@rolecall/protocol/diagnostic';
 import { isHostProgram } from '@rolecall/protocol/host-programs';
 import { appliesResources, partsOfAssignment, partsOfInstance } from '@rolecall/protocol/id-parts';
+import { REVISION_OF_FILTER_GUARD } from '@rolecall/protocol/limits';
 import { isPackageKind, transactionsOf } from '@rolecall/protocol/package-transaction';
 import type { Services } from '../../contract/services.ts';
 import type { Prepared } from '../../plan/index.ts';
@@ -79,6 +81,14 @@ export class EffectRules {
     const mayStop = [...new Set(this.#settingsFor(node).flatMap(allowedStops))];
     const noUndo = stage === 'converge' ? await this.#whyNoUndo(node) : undefined;
     return { mayStop, ...(noUndo && { noUndo }) };
+  }
+
+  /** Whether the site or the run allows firewall rules that cut the agent off. Older agents always keep them. */
+  mayDisconnect(host: HostName, assignment: AssignmentId): boolean {
+    const { services, log } = this.#deps;
+    const node = log.state.instances.get(partsOfAssignment(assignment).instance);
+    if (node === undefined || (services.hub.revisionOf(host) ?? 0) < REVISION_OF_FILTER_GUARD) return false;
+    return this.#settingsFor(node).some(({ skipChecks }) => skipChecks?.includes('connection'));
   }
 
   #settingsFor({ instance, use }: InstanceState): readonly RolloutSettings[] {

@@ -182,7 +182,7 @@ export const RESOURCE_ERRORS = {
   undone: {
     meaning: 'A change cut the agent off from the controller, so the host undid it.',
     hint: 'allow the agent to reach its controller and its name server, then apply again',
-    manual: 'how-to/apply/when-something-fails#firewall-undone-the-agent-could-not-reach-the-controller',
+    manual: 'how-to/apply/when-something-fails#a-change-cuts-the-agent-off',
   },
   unit_refused: {
     meaning: 'systemd rejected a unit file, so the previous one was restored.',

@@ -1,7 +1,7 @@
 // Made from the zod schemas by build/generate.ts: change those, then run `npm run generate`.
 "use strict";
 export const toAgent = validate20;
-const schema31 = {"oneOf":{"0":{"properties":{"type":0,"revision":0,"host":0,"acknowledged":0,"factsHash":0,"packagesHash":0,"detailsHash":0,"sourcesHash":0,"term":0,"addresses":0,"standbys":0,"heartbeatMs":0,"spreadMs":0,"time":0}},"3":{"properties":{"type":0,"id":0,"instance":0,"catalog":0,"sealed":0,"simulate":0,"unapproved":0,"applied":0,"siblings":0,"packages":0,"exclusive":0}},"4":{"properties":{"type":0,"assignment":0,"catalog":0,"sealed":0,"term":0,"notAfter":0,"preparation":0,"packages":0,"exclusive":0,"checks":0,"siblings":0}}}};
+const schema31 = {"oneOf":{"0":{"properties":{"type":0,"revision":0,"host":0,"acknowledged":0,"factsHash":0,"packagesHash":0,"detailsHash":0,"sourcesHash":0,"term":0,"addresses":0,"standbys":0,"heartbeatMs":0,"spreadMs":0,"time":0}},"3":{"properties":{"type":0,"id":0,"instance":0,"catalog":0,"sealed":0,"simulate":0,"unapproved":0,"applied":0,"siblings":0,"packages":0,"exclusive":0}},"4":{"properties":{"type":0,"assignment":0,"catalog":0,"sealed":0,"term":0,"notAfter":0,"preparation":0,"packages":0,"exclusive":0,"checks":0,"mayDisconnect":0,"siblings":0}}}};
 const func1 = Object.prototype.hasOwnProperty;
 const pattern4 = new RegExp("^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$", "u");
 const pattern5 = new RegExp("^[0-9a-f]{64}$", "u");
@@ -2377,65 +2377,61 @@ else {
 var valid27 = true;
 }
 if(valid27){
-if(data.siblings !== undefined){
-let data96 = data.siblings;
+if(data.mayDisconnect !== undefined){
+let data96 = data.mayDisconnect;
 const _errs238 = errors;
+if(typeof data96 !== "boolean"){
+return refuse(validate20, instancePath+path60, 28);
+}
+if(true !== data96){
+return refuse(validate20, instancePath+path60, 2);
+}
+var valid27 = _errs238 === errors;
+}
+else {
+var valid27 = true;
+}
+if(valid27){
+if(data.siblings !== undefined){
+let data97 = data.siblings;
+const _errs240 = errors;
 if(true){
-if(isArray(data96)){
-if(data96.length > 500){
+if(isArray(data97)){
+if(data97.length > 500){
 return refuse(validate20, instancePath+path27, 29);
 }
 else {
 var valid47 = true;
-const len19 = data96.length;
+const len19 = data97.length;
 for(let i19=0; i19<len19; i19++){
-let data97 = data96[i19];
-const _errs240 = errors;
+let data98 = data97[i19];
+const _errs242 = errors;
 if(true){
-if(isTable(data97)){
+if(isTable(data98)){
 let missing18;
-if(((data97.instance === undefined) && (missing18 = "instance")) || ((data97.catalog === undefined) && (missing18 = "catalog"))){
+if(((data98.instance === undefined) && (missing18 = "instance")) || ((data98.catalog === undefined) && (missing18 = "catalog"))){
 return refuse(validate20, instancePath+path28 + i19, lacking(missing18));
 }
 else {
-const _errs242 = errors;
-for(const key18 in data97){
+const _errs244 = errors;
+for(const key18 in data98){
 if(!((((key18 === "instance") || (key18 === "catalog")) || (key18 === "applied")) || (key18 === "due"))){
 return refuse(validate20, instancePath+path28 + i19, 0);
 break;
 }
 }
-if(_errs242 === errors){
-if(data97.instance !== undefined){
-let data98 = data97.instance;
-const _errs243 = errors;
+if(_errs244 === errors){
+if(data98.instance !== undefined){
+let data99 = data98.instance;
+const _errs245 = errors;
 if(true){
-if(isString(data98)){
-if(!pattern11.test(data98)){
+if(isString(data99)){
+if(!pattern11.test(data99)){
 return refuse(validate20, instancePath+path28 + i19+path18, 22);
 }
 }
 else {
 return refuse(validate20, instancePath+path28 + i19+path18, 1);
-}
-}
-var valid48 = _errs243 === errors;
-}
-else {
-var valid48 = true;
-}
-if(valid48){
-if(data97.catalog !== undefined){
-let data99 = data97.catalog;
-const _errs245 = errors;
-if(true){
-if(isString(data99)){
-if(!pattern5.test(data99)){
-return refuse(validate20, instancePath+path28 + i19+path19, 8);
-}
-}
-else {
-return refuse(validate20, instancePath+path28 + i19+path19, 1);
 }
 }
 var valid48 = _errs245 === errors;
@@ -2444,17 +2440,17 @@ else {
 var valid48 = true;
 }
 if(valid48){
-if(data97.applied !== undefined){
-let data100 = data97.applied;
+if(data98.catalog !== undefined){
+let data100 = data98.catalog;
 const _errs247 = errors;
 if(true){
 if(isString(data100)){
 if(!pattern5.test(data100)){
-return refuse(validate20, instancePath+path28 + i19+path26, 8);
+return refuse(validate20, instancePath+path28 + i19+path19, 8);
 }
 }
 else {
-return refuse(validate20, instancePath+path28 + i19+path26, 1);
+return refuse(validate20, instancePath+path28 + i19+path19, 1);
 }
 }
 var valid48 = _errs247 === errors;
@@ -2463,16 +2459,35 @@ else {
 var valid48 = true;
 }
 if(valid48){
-if(data97.due !== undefined){
-let data101 = data97.due;
+if(data98.applied !== undefined){
+let data101 = data98.applied;
 const _errs249 = errors;
-if(typeof data101 !== "boolean"){
-return refuse(validate20, instancePath+path28 + i19+path60, 28);
+if(true){
+if(isString(data101)){
+if(!pattern5.test(data101)){
+return refuse(validate20, instancePath+path28 + i19+path26, 8);
 }
-if(true !== data101){
-return refuse(validate20, instancePath+path28 + i19+path60, 2);
+}
+else {
+return refuse(validate20, instancePath+path28 + i19+path26, 1);
+}
 }
 var valid48 = _errs249 === errors;
+}
+else {
+var valid48 = true;
+}
+if(valid48){
+if(data98.due !== undefined){
+let data102 = data98.due;
+const _errs251 = errors;
+if(typeof data102 !== "boolean"){
+return refuse(validate20, instancePath+path28 + i19+path61, 28);
+}
+if(true !== data102){
+return refuse(validate20, instancePath+path28 + i19+path61, 2);
+}
+var valid48 = _errs251 === errors;
 }
 else {
 var valid48 = true;
@@ -2487,7 +2502,7 @@ else {
 return refuse(validate20, instancePath+path28 + i19, 18);
 }
 }
-var valid47 = _errs240 === errors;
+var valid47 = _errs242 === errors;
 if(!valid47){
 break;
 }
@@ -2498,10 +2513,11 @@ else {
 return refuse(validate20, instancePath+path27, 14);
 }
 }
-var valid27 = _errs238 === errors;
+var valid27 = _errs240 === errors;
 }
 else {
 var valid27 = true;
+}
 }
 }
 }
@@ -2525,7 +2541,7 @@ props0 = true;
 }
 }
 else if(tag0 === "cancel"){
-const _errs251 = errors;
+const _errs253 = errors;
 if(true){
 if(isTable(data)){
 let missing19;
@@ -2533,41 +2549,22 @@ if(((data.type === undefined) && (missing19 = "type")) || ((data.assignment === 
 return refuse(validate20, instancePath, lacking(missing19));
 }
 else {
-const _errs253 = errors;
+const _errs255 = errors;
 for(const key19 in data){
 if(!(((key19 === "type") || (key19 === "assignment")) || (key19 === "kill"))){
 return refuse(validate20, instancePath, 0);
 break;
 }
 }
-if(_errs253 === errors){
+if(_errs255 === errors){
 if(data.type !== undefined){
-let data102 = data.type;
-const _errs254 = errors;
-if(!isString(data102)){
+let data103 = data.type;
+const _errs256 = errors;
+if(!isString(data103)){
 return refuse(validate20, instancePath+path0, 1);
 }
-if("cancel" !== data102){
+if("cancel" !== data103){
 return refuse(validate20, instancePath+path0, 2);
-}
-var valid50 = _errs254 === errors;
-}
-else {
-var valid50 = true;
-}
-if(valid50){
-if(data.assignment !== undefined){
-let data103 = data.assignment;
-const _errs256 = errors;
-if(true){
-if(isString(data103)){
-if(!pattern19.test(data103)){
-return refuse(validate20, instancePath+path42, 35);
-}
-}
-else {
-return refuse(validate20, instancePath+path42, 1);
-}
 }
 var valid50 = _errs256 === errors;
 }
@@ -2575,12 +2572,31 @@ else {
 var valid50 = true;
 }
 if(valid50){
-if(data.kill !== undefined){
+if(data.assignment !== undefined){
+let data104 = data.assignment;
 const _errs258 = errors;
+if(true){
+if(isString(data104)){
+if(!pattern19.test(data104)){
+return refuse(validate20, instancePath+path42, 35);
+}
+}
+else {
+return refuse(validate20, instancePath+path42, 1);
+}
+}
+var valid50 = _errs258 === errors;
+}
+else {
+var valid50 = true;
+}
+if(valid50){
+if(data.kill !== undefined){
+const _errs260 = errors;
 if(typeof data.kill !== "boolean"){
 return refuse(validate20, instancePath+"/kill", 28);
 }
-var valid50 = _errs258 === errors;
+var valid50 = _errs260 === errors;
 }
 else {
 var valid50 = true;
@@ -2599,7 +2615,7 @@ props0 = true;
 }
 }
 else if(tag0 === "question"){
-const _errs260 = errors;
+const _errs262 = errors;
 if(true){
 if(isTable(data)){
 let missing20;
@@ -2607,39 +2623,39 @@ if(((((data.type === undefined) && (missing20 = "type")) || ((data.id === undefi
 return refuse(validate20, instancePath, lacking(missing20));
 }
 else {
-const _errs262 = errors;
+const _errs264 = errors;
 for(const key20 in data){
 if(!((((key20 === "type") || (key20 === "id")) || (key20 === "asks")) || (key20 === "sealed"))){
 return refuse(validate20, instancePath, 0);
 break;
 }
 }
-if(_errs262 === errors){
+if(_errs264 === errors){
 if(data.type !== undefined){
-let data105 = data.type;
-const _errs263 = errors;
-if(!isString(data105)){
+let data106 = data.type;
+const _errs265 = errors;
+if(!isString(data106)){
 return refuse(validate20, instancePath+path0, 1);
 }
-if("question" !== data105){
+if("question" !== data106){
 return refuse(validate20, instancePath+path0, 2);
 }
-var valid52 = _errs263 === errors;
+var valid52 = _errs265 === errors;
 }
 else {
 var valid52 = true;
 }
 if(valid52){
 if(data.id !== undefined){
-let data106 = data.id;
-const _errs265 = errors;
+let data107 = data.id;
+const _errs267 = errors;
 if(true){
-if(isString(data106)){
-if(isLonger(data106, 64)){
+if(isString(data107)){
+if(isLonger(data107, 64)){
 return refuse(validate20, instancePath+path17, 20);
 }
 else {
-if(data106.length < 1){
+if(data107.length < 1){
 return refuse(validate20, instancePath+path17, 21);
 }
 }
@@ -2648,81 +2664,62 @@ else {
 return refuse(validate20, instancePath+path17, 1);
 }
 }
-var valid52 = _errs265 === errors;
+var valid52 = _errs267 === errors;
 }
 else {
 var valid52 = true;
 }
 if(valid52){
 if(data.asks !== undefined){
-let data107 = data.asks;
-const _errs267 = errors;
+let data108 = data.asks;
+const _errs269 = errors;
 if(true){
-if(isArray(data107)){
-if(data107.length > 64){
-return refuse(validate20, instancePath+path61, 41);
+if(isArray(data108)){
+if(data108.length > 64){
+return refuse(validate20, instancePath+path62, 41);
 }
 else {
-if(data107.length < 1){
-return refuse(validate20, instancePath+path61, 42);
+if(data108.length < 1){
+return refuse(validate20, instancePath+path62, 42);
 }
 else {
 var valid53 = true;
-const len20 = data107.length;
+const len20 = data108.length;
 for(let i20=0; i20<len20; i20++){
-let data108 = data107[i20];
-const _errs269 = errors;
+let data109 = data108[i20];
+const _errs271 = errors;
 if(true){
-if(isTable(data108)){
-const tag1 = data108.ask;
+if(isTable(data109)){
+const tag1 = data109.ask;
 if(typeof tag1 == "string"){
 if(tag1 === "tcp"){
-const _errs272 = errors;
+const _errs274 = errors;
 if(true){
-if(isTable(data108)){
-if(data108.timeoutMs === undefined){
-data108.timeoutMs = 5000;
+if(isTable(data109)){
+if(data109.timeoutMs === undefined){
+data109.timeoutMs = 5000;
 }
 let missing21;
-if(((data108.ask === undefined) && (missing21 = "ask")) || ((data108.port === undefined) && (missing21 = "port"))){
-return refuse(validate20, instancePath+path62 + i20, lacking(missing21));
+if(((data109.ask === undefined) && (missing21 = "ask")) || ((data109.port === undefined) && (missing21 = "port"))){
+return refuse(validate20, instancePath+path63 + i20, lacking(missing21));
 }
 else {
-const _errs274 = errors;
-for(const key21 in data108){
+const _errs276 = errors;
+for(const key21 in data109){
 if(!((((key21 === "ask") || (key21 === "host")) || (key21 === "port")) || (key21 === "timeoutMs"))){
-return refuse(validate20, instancePath+path62 + i20, 0);
+return refuse(validate20, instancePath+path63 + i20, 0);
 break;
 }
 }
-if(_errs274 === errors){
-if(data108.ask !== undefined){
-let data109 = data108.ask;
-const _errs275 = errors;
-if(!isString(data109)){
-return refuse(validate20, instancePath+path62 + i20+path63, 1);
-}
-if("tcp" !== data109){
-return refuse(validate20, instancePath+path62 + i20+path63, 2);
-}
-var valid56 = _errs275 === errors;
-}
-else {
-var valid56 = true;
-}
-if(valid56){
-if(data108.host !== undefined){
-let data110 = data108.host;
+if(_errs276 === errors){
+if(data109.ask !== undefined){
+let data110 = data109.ask;
 const _errs277 = errors;
-if(true){
-if(isString(data110)){
-if(isLonger(data110, 255)){
-return refuse(validate20, instancePath+path62 + i20+path2, 43);
+if(!isString(data110)){
+return refuse(validate20, instancePath+path63 + i20+path64, 1);
 }
-}
-else {
-return refuse(validate20, instancePath+path62 + i20+path2, 1);
-}
+if("tcp" !== data110){
+return refuse(validate20, instancePath+path63 + i20+path64, 2);
 }
 var valid56 = _errs277 === errors;
 }
@@ -2730,22 +2727,17 @@ else {
 var valid56 = true;
 }
 if(valid56){
-if(data108.port !== undefined){
-let data111 = data108.port;
+if(data109.host !== undefined){
+let data111 = data109.host;
 const _errs279 = errors;
-if(!(isInteger(data111))){
-return refuse(validate20, instancePath+path62 + i20+path64, 3);
+if(true){
+if(isString(data111)){
+if(isLonger(data111, 255)){
+return refuse(validate20, instancePath+path63 + i20+path2, 43);
 }
-if(errors === _errs279){
-if(isNumber(data111)){
-if(data111 > 65535 || isNaN(data111)){
-return refuse(validate20, instancePath+path62 + i20+path64, 44);
 }
 else {
-if(data111 < 1 || isNaN(data111)){
-return refuse(validate20, instancePath+path62 + i20+path64, 5);
-}
-}
+return refuse(validate20, instancePath+path63 + i20+path2, 1);
 }
 }
 var valid56 = _errs279 === errors;
@@ -2754,88 +2746,88 @@ else {
 var valid56 = true;
 }
 if(valid56){
-let data112 = data108.timeoutMs;
+if(data109.port !== undefined){
+let data112 = data109.port;
 const _errs281 = errors;
 if(!(isInteger(data112))){
-return refuse(validate20, instancePath+path62 + i20+path65, 3);
+return refuse(validate20, instancePath+path63 + i20+path65, 3);
 }
 if(errors === _errs281){
 if(isNumber(data112)){
-if(data112 > 60000 || isNaN(data112)){
-return refuse(validate20, instancePath+path62 + i20+path65, 45);
+if(data112 > 65535 || isNaN(data112)){
+return refuse(validate20, instancePath+path63 + i20+path65, 44);
 }
 else {
-if(data112 < 100 || isNaN(data112)){
-return refuse(validate20, instancePath+path62 + i20+path65, 46);
+if(data112 < 1 || isNaN(data112)){
+return refuse(validate20, instancePath+path63 + i20+path65, 5);
 }
 }
 }
 }
 var valid56 = _errs281 === errors;
 }
+else {
+var valid56 = true;
+}
+if(valid56){
+let data113 = data109.timeoutMs;
+const _errs283 = errors;
+if(!(isInteger(data113))){
+return refuse(validate20, instancePath+path63 + i20+path66, 3);
+}
+if(errors === _errs283){
+if(isNumber(data113)){
+if(data113 > 60000 || isNaN(data113)){
+return refuse(validate20, instancePath+path63 + i20+path66, 45);
+}
+else {
+if(data113 < 100 || isNaN(data113)){
+return refuse(validate20, instancePath+path63 + i20+path66, 46);
+}
+}
+}
+}
+var valid56 = _errs283 === errors;
+}
 }
 }
 }
 }
 }
 else {
-return refuse(validate20, instancePath+path62 + i20, 18);
+return refuse(validate20, instancePath+path63 + i20, 18);
 }
 }
 var props1 = true;
 }
 else if(tag1 === "http"){
-const _errs283 = errors;
+const _errs285 = errors;
 if(true){
-if(isTable(data108)){
-if(data108.timeoutMs === undefined){
-data108.timeoutMs = 5000;
+if(isTable(data109)){
+if(data109.timeoutMs === undefined){
+data109.timeoutMs = 5000;
 }
 let missing22;
-if(((data108.ask === undefined) && (missing22 = "ask")) || ((data108.url === undefined) && (missing22 = "url"))){
-return refuse(validate20, instancePath+path62 + i20, lacking(missing22));
+if(((data109.ask === undefined) && (missing22 = "ask")) || ((data109.url === undefined) && (missing22 = "url"))){
+return refuse(validate20, instancePath+path63 + i20, lacking(missing22));
 }
 else {
-const _errs285 = errors;
-for(const key22 in data108){
+const _errs287 = errors;
+for(const key22 in data109){
 if(!((((key22 === "ask") || (key22 === "url")) || (key22 === "headers")) || (key22 === "timeoutMs"))){
-return refuse(validate20, instancePath+path62 + i20, 0);
+return refuse(validate20, instancePath+path63 + i20, 0);
 break;
 }
 }
-if(_errs285 === errors){
-if(data108.ask !== undefined){
-let data113 = data108.ask;
-const _errs286 = errors;
-if(!isString(data113)){
-return refuse(validate20, instancePath+path62 + i20+path63, 1);
-}
-if("http" !== data113){
-return refuse(validate20, instancePath+path62 + i20+path63, 2);
-}
-var valid58 = _errs286 === errors;
-}
-else {
-var valid58 = true;
-}
-if(valid58){
-if(data108.url !== undefined){
-let data114 = data108.url;
+if(_errs287 === errors){
+if(data109.ask !== undefined){
+let data114 = data109.ask;
 const _errs288 = errors;
-if(true){
-if(isString(data114)){
-if(!pattern28.test(data114)){
-return refuse(validate20, instancePath+path62 + i20+path66, 47);
+if(!isString(data114)){
+return refuse(validate20, instancePath+path63 + i20+path64, 1);
 }
-else {
-if(isLonger(data114, 2048)){
-return refuse(validate20, instancePath+path62 + i20+path66, 48);
-}
-}
-}
-else {
-return refuse(validate20, instancePath+path62 + i20+path66, 1);
-}
+if("http" !== data114){
+return refuse(validate20, instancePath+path63 + i20+path64, 2);
 }
 var valid58 = _errs288 === errors;
 }
@@ -2843,57 +2835,22 @@ else {
 var valid58 = true;
 }
 if(valid58){
-if(data108.headers !== undefined){
-let data115 = data108.headers;
+if(data109.url !== undefined){
+let data115 = data109.url;
 const _errs290 = errors;
 if(true){
-if(isTable(data115)){
-const _errs292 = errors;
-for(const key23 in data115){
-if(!((key23 === "Host") || (key23 === "X-Forwarded-Proto"))){
-return refuse(validate20, instancePath+path62 + i20+path67, 0);
-break;
-}
-}
-if(_errs292 === errors){
-if(data115.Host !== undefined){
-let data116 = data115.Host;
-const _errs293 = errors;
-if(true){
-if(isString(data116)){
-if(!pattern29.test(data116)){
-return refuse(validate20, instancePath+path62 + i20+path68, 49);
-}
+if(isString(data115)){
+if(!pattern28.test(data115)){
+return refuse(validate20, instancePath+path63 + i20+path67, 47);
 }
 else {
-return refuse(validate20, instancePath+path62 + i20+path68, 1);
-}
-}
-var valid59 = _errs293 === errors;
-}
-else {
-var valid59 = true;
-}
-if(valid59){
-if(data115["X-Forwarded-Proto"] !== undefined){
-let data117 = data115["X-Forwarded-Proto"];
-const _errs295 = errors;
-if(!isString(data117)){
-return refuse(validate20, instancePath+path62 + i20+"/headers/X-Forwarded-Proto", 1);
-}
-if(!((data117 === "http") || (data117 === "https"))){
-return refuse(validate20, instancePath+path62 + i20+"/headers/X-Forwarded-Proto", 50);
-}
-var valid59 = _errs295 === errors;
-}
-else {
-var valid59 = true;
-}
+if(isLonger(data115, 2048)){
+return refuse(validate20, instancePath+path63 + i20+path67, 48);
 }
 }
 }
 else {
-return refuse(validate20, instancePath+path62 + i20+path67, 18);
+return refuse(validate20, instancePath+path63 + i20+path67, 1);
 }
 }
 var valid58 = _errs290 === errors;
@@ -2902,32 +2859,91 @@ else {
 var valid58 = true;
 }
 if(valid58){
-let data118 = data108.timeoutMs;
+if(data109.headers !== undefined){
+let data116 = data109.headers;
+const _errs292 = errors;
+if(true){
+if(isTable(data116)){
+const _errs294 = errors;
+for(const key23 in data116){
+if(!((key23 === "Host") || (key23 === "X-Forwarded-Proto"))){
+return refuse(validate20, instancePath+path63 + i20+path68, 0);
+break;
+}
+}
+if(_errs294 === errors){
+if(data116.Host !== undefined){
+let data117 = data116.Host;
+const _errs295 = errors;
+if(true){
+if(isString(data117)){
+if(!pattern29.test(data117)){
+return refuse(validate20, instancePath+path63 + i20+path69, 49);
+}
+}
+else {
+return refuse(validate20, instancePath+path63 + i20+path69, 1);
+}
+}
+var valid59 = _errs295 === errors;
+}
+else {
+var valid59 = true;
+}
+if(valid59){
+if(data116["X-Forwarded-Proto"] !== undefined){
+let data118 = data116["X-Forwarded-Proto"];
 const _errs297 = errors;
-if(!(isInteger(data118))){
-return refuse(validate20, instancePath+path62 + i20+path65, 3);
+if(!isString(data118)){
+return refuse(validate20, instancePath+path63 + i20+"/headers/X-Forwarded-Proto", 1);
 }
-if(errors === _errs297){
-if(isNumber(data118)){
-if(data118 > 60000 || isNaN(data118)){
-return refuse(validate20, instancePath+path62 + i20+path65, 45);
+if(!((data118 === "http") || (data118 === "https"))){
+return refuse(validate20, instancePath+path63 + i20+"/headers/X-Forwarded-Proto", 50);
+}
+var valid59 = _errs297 === errors;
 }
 else {
-if(data118 < 100 || isNaN(data118)){
-return refuse(validate20, instancePath+path62 + i20+path65, 46);
-}
-}
-}
-}
-var valid58 = _errs297 === errors;
-}
-}
+var valid59 = true;
 }
 }
 }
 }
 else {
-return refuse(validate20, instancePath+path62 + i20, 18);
+return refuse(validate20, instancePath+path63 + i20+path68, 18);
+}
+}
+var valid58 = _errs292 === errors;
+}
+else {
+var valid58 = true;
+}
+if(valid58){
+let data119 = data109.timeoutMs;
+const _errs299 = errors;
+if(!(isInteger(data119))){
+return refuse(validate20, instancePath+path63 + i20+path66, 3);
+}
+if(errors === _errs299){
+if(isNumber(data119)){
+if(data119 > 60000 || isNaN(data119)){
+return refuse(validate20, instancePath+path63 + i20+path66, 45);
+}
+else {
+if(data119 < 100 || isNaN(data119)){
+return refuse(validate20, instancePath+path63 + i20+path66, 46);
+}
+}
+}
+}
+var valid58 = _errs299 === errors;
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+path63 + i20, 18);
 }
 }
 if(props1 !== true){
@@ -2935,49 +2951,30 @@ props1 = true;
 }
 }
 else if(tag1 === "file"){
-const _errs299 = errors;
+const _errs301 = errors;
 if(true){
-if(isTable(data108)){
+if(isTable(data109)){
 let missing23;
-if(((data108.ask === undefined) && (missing23 = "ask")) || ((data108.path === undefined) && (missing23 = "path"))){
-return refuse(validate20, instancePath+path62 + i20, lacking(missing23));
+if(((data109.ask === undefined) && (missing23 = "ask")) || ((data109.path === undefined) && (missing23 = "path"))){
+return refuse(validate20, instancePath+path63 + i20, lacking(missing23));
 }
 else {
-const _errs301 = errors;
-for(const key24 in data108){
+const _errs303 = errors;
+for(const key24 in data109){
 if(!(((key24 === "ask") || (key24 === "path")) || (key24 === "as"))){
-return refuse(validate20, instancePath+path62 + i20, 0);
+return refuse(validate20, instancePath+path63 + i20, 0);
 break;
 }
 }
-if(_errs301 === errors){
-if(data108.ask !== undefined){
-let data119 = data108.ask;
-const _errs302 = errors;
-if(!isString(data119)){
-return refuse(validate20, instancePath+path62 + i20+path63, 1);
-}
-if("file" !== data119){
-return refuse(validate20, instancePath+path62 + i20+path63, 2);
-}
-var valid61 = _errs302 === errors;
-}
-else {
-var valid61 = true;
-}
-if(valid61){
-if(data108.path !== undefined){
-let data120 = data108.path;
+if(_errs303 === errors){
+if(data109.ask !== undefined){
+let data120 = data109.ask;
 const _errs304 = errors;
-if(true){
-if(isString(data120)){
-if(isLonger(data120, 4096)){
-return refuse(validate20, instancePath+path62 + i20+path69, 34);
+if(!isString(data120)){
+return refuse(validate20, instancePath+path63 + i20+path64, 1);
 }
-}
-else {
-return refuse(validate20, instancePath+path62 + i20+path69, 1);
-}
+if("file" !== data120){
+return refuse(validate20, instancePath+path63 + i20+path64, 2);
 }
 var valid61 = _errs304 === errors;
 }
@@ -2985,16 +2982,35 @@ else {
 var valid61 = true;
 }
 if(valid61){
-if(data108.as !== undefined){
-let data121 = data108.as;
+if(data109.path !== undefined){
+let data121 = data109.path;
 const _errs306 = errors;
-if(!isString(data121)){
-return refuse(validate20, instancePath+path62 + i20+path70, 1);
+if(true){
+if(isString(data121)){
+if(isLonger(data121, 4096)){
+return refuse(validate20, instancePath+path63 + i20+path70, 34);
 }
-if(!((data121 === "digest") || (data121 === "bytes"))){
-return refuse(validate20, instancePath+path62 + i20+path70, 50);
+}
+else {
+return refuse(validate20, instancePath+path63 + i20+path70, 1);
+}
 }
 var valid61 = _errs306 === errors;
+}
+else {
+var valid61 = true;
+}
+if(valid61){
+if(data109.as !== undefined){
+let data122 = data109.as;
+const _errs308 = errors;
+if(!isString(data122)){
+return refuse(validate20, instancePath+path63 + i20+path71, 1);
+}
+if(!((data122 === "digest") || (data122 === "bytes"))){
+return refuse(validate20, instancePath+path63 + i20+path71, 50);
+}
+var valid61 = _errs308 === errors;
 }
 else {
 var valid61 = true;
@@ -3005,7 +3021,7 @@ var valid61 = true;
 }
 }
 else {
-return refuse(validate20, instancePath+path62 + i20, 18);
+return refuse(validate20, instancePath+path63 + i20, 18);
 }
 }
 if(props1 !== true){
@@ -3013,61 +3029,61 @@ props1 = true;
 }
 }
 else if(tag1 === "unit"){
-const _errs308 = errors;
+const _errs310 = errors;
 if(true){
-if(isTable(data108)){
+if(isTable(data109)){
 let missing24;
-if(((data108.ask === undefined) && (missing24 = "ask")) || ((data108.name === undefined) && (missing24 = "name"))){
-return refuse(validate20, instancePath+path62 + i20, lacking(missing24));
+if(((data109.ask === undefined) && (missing24 = "ask")) || ((data109.name === undefined) && (missing24 = "name"))){
+return refuse(validate20, instancePath+path63 + i20, lacking(missing24));
 }
 else {
-const _errs310 = errors;
-for(const key25 in data108){
+const _errs312 = errors;
+for(const key25 in data109){
 if(!((key25 === "ask") || (key25 === "name"))){
-return refuse(validate20, instancePath+path62 + i20, 0);
+return refuse(validate20, instancePath+path63 + i20, 0);
 break;
 }
 }
-if(_errs310 === errors){
-if(data108.ask !== undefined){
-let data122 = data108.ask;
-const _errs311 = errors;
-if(!isString(data122)){
-return refuse(validate20, instancePath+path62 + i20+path63, 1);
-}
-if("unit" !== data122){
-return refuse(validate20, instancePath+path62 + i20+path63, 2);
-}
-var valid63 = _errs311 === errors;
-}
-else {
-var valid63 = true;
-}
-if(valid63){
-if(data108.name !== undefined){
-let data123 = data108.name;
+if(_errs312 === errors){
+if(data109.ask !== undefined){
+let data123 = data109.ask;
 const _errs313 = errors;
-if(true){
-if(isString(data123)){
-if(isLonger(data123, 256)){
-return refuse(validate20, instancePath+path62 + i20+path22, 51);
+if(!isString(data123)){
+return refuse(validate20, instancePath+path63 + i20+path64, 1);
 }
-}
-else {
-return refuse(validate20, instancePath+path62 + i20+path22, 1);
-}
+if("unit" !== data123){
+return refuse(validate20, instancePath+path63 + i20+path64, 2);
 }
 var valid63 = _errs313 === errors;
 }
 else {
 var valid63 = true;
 }
+if(valid63){
+if(data109.name !== undefined){
+let data124 = data109.name;
+const _errs315 = errors;
+if(true){
+if(isString(data124)){
+if(isLonger(data124, 256)){
+return refuse(validate20, instancePath+path63 + i20+path22, 51);
+}
+}
+else {
+return refuse(validate20, instancePath+path63 + i20+path22, 1);
+}
+}
+var valid63 = _errs315 === errors;
+}
+else {
+var valid63 = true;
+}
 }
 }
 }
 }
 else {
-return refuse(validate20, instancePath+path62 + i20, 18);
+return refuse(validate20, instancePath+path63 + i20, 18);
 }
 }
 if(props1 !== true){
@@ -3075,52 +3091,33 @@ props1 = true;
 }
 }
 else if(tag1 === "redis"){
-const _errs315 = errors;
+const _errs317 = errors;
 if(true){
-if(isTable(data108)){
-if(data108.timeoutMs === undefined){
-data108.timeoutMs = 5000;
+if(isTable(data109)){
+if(data109.timeoutMs === undefined){
+data109.timeoutMs = 5000;
 }
 let missing25;
-if((((data108.ask === undefined) && (missing25 = "ask")) || ((data108.port === undefined) && (missing25 = "port"))) || ((data108.words === undefined) && (missing25 = "words"))){
-return refuse(validate20, instancePath+path62 + i20, lacking(missing25));
+if((((data109.ask === undefined) && (missing25 = "ask")) || ((data109.port === undefined) && (missing25 = "port"))) || ((data109.words === undefined) && (missing25 = "words"))){
+return refuse(validate20, instancePath+path63 + i20, lacking(missing25));
 }
 else {
-const _errs317 = errors;
-for(const key26 in data108){
+const _errs319 = errors;
+for(const key26 in data109){
 if(!((((((key26 === "ask") || (key26 === "host")) || (key26 === "port")) || (key26 === "words")) || (key26 === "password")) || (key26 === "timeoutMs"))){
-return refuse(validate20, instancePath+path62 + i20, 0);
+return refuse(validate20, instancePath+path63 + i20, 0);
 break;
 }
 }
-if(_errs317 === errors){
-if(data108.ask !== undefined){
-let data124 = data108.ask;
-const _errs318 = errors;
-if(!isString(data124)){
-return refuse(validate20, instancePath+path62 + i20+path63, 1);
-}
-if("redis" !== data124){
-return refuse(validate20, instancePath+path62 + i20+path63, 2);
-}
-var valid65 = _errs318 === errors;
-}
-else {
-var valid65 = true;
-}
-if(valid65){
-if(data108.host !== undefined){
-let data125 = data108.host;
+if(_errs319 === errors){
+if(data109.ask !== undefined){
+let data125 = data109.ask;
 const _errs320 = errors;
-if(true){
-if(isString(data125)){
-if(isLonger(data125, 255)){
-return refuse(validate20, instancePath+path62 + i20+path2, 43);
+if(!isString(data125)){
+return refuse(validate20, instancePath+path63 + i20+path64, 1);
 }
-}
-else {
-return refuse(validate20, instancePath+path62 + i20+path2, 1);
-}
+if("redis" !== data125){
+return refuse(validate20, instancePath+path63 + i20+path64, 2);
 }
 var valid65 = _errs320 === errors;
 }
@@ -3128,22 +3125,17 @@ else {
 var valid65 = true;
 }
 if(valid65){
-if(data108.port !== undefined){
-let data126 = data108.port;
+if(data109.host !== undefined){
+let data126 = data109.host;
 const _errs322 = errors;
-if(!(isInteger(data126))){
-return refuse(validate20, instancePath+path62 + i20+path64, 3);
+if(true){
+if(isString(data126)){
+if(isLonger(data126, 255)){
+return refuse(validate20, instancePath+path63 + i20+path2, 43);
 }
-if(errors === _errs322){
-if(isNumber(data126)){
-if(data126 > 65535 || isNaN(data126)){
-return refuse(validate20, instancePath+path62 + i20+path64, 44);
 }
 else {
-if(data126 < 1 || isNaN(data126)){
-return refuse(validate20, instancePath+path62 + i20+path64, 5);
-}
-}
+return refuse(validate20, instancePath+path63 + i20+path2, 1);
 }
 }
 var valid65 = _errs322 === errors;
@@ -3152,44 +3144,22 @@ else {
 var valid65 = true;
 }
 if(valid65){
-if(data108.words !== undefined){
-let data127 = data108.words;
+if(data109.port !== undefined){
+let data127 = data109.port;
 const _errs324 = errors;
-if(true){
-if(isArray(data127)){
-if(data127.length > 16){
-return refuse(validate20, instancePath+path62 + i20+path71, 38);
+if(!(isInteger(data127))){
+return refuse(validate20, instancePath+path63 + i20+path65, 3);
+}
+if(errors === _errs324){
+if(isNumber(data127)){
+if(data127 > 65535 || isNaN(data127)){
+return refuse(validate20, instancePath+path63 + i20+path65, 44);
 }
 else {
-if(data127.length < 1){
-return refuse(validate20, instancePath+path62 + i20+path71, 42);
-}
-else {
-var valid66 = true;
-const len21 = data127.length;
-for(let i21=0; i21<len21; i21++){
-let data128 = data127[i21];
-const _errs326 = errors;
-if(true){
-if(isString(data128)){
-if(isLonger(data128, 1024)){
-return refuse(validate20, instancePath+path62 + i20+path72 + i21, 40);
+if(data127 < 1 || isNaN(data127)){
+return refuse(validate20, instancePath+path63 + i20+path65, 5);
 }
 }
-else {
-return refuse(validate20, instancePath+path62 + i20+path72 + i21, 1);
-}
-}
-var valid66 = _errs326 === errors;
-if(!valid66){
-break;
-}
-}
-}
-}
-}
-else {
-return refuse(validate20, instancePath+path62 + i20+path71, 14);
 }
 }
 var valid65 = _errs324 === errors;
@@ -3198,44 +3168,90 @@ else {
 var valid65 = true;
 }
 if(valid65){
-if(data108.password !== undefined){
-let data129 = data108.password;
+if(data109.words !== undefined){
+let data128 = data109.words;
+const _errs326 = errors;
+if(true){
+if(isArray(data128)){
+if(data128.length > 16){
+return refuse(validate20, instancePath+path63 + i20+path72, 38);
+}
+else {
+if(data128.length < 1){
+return refuse(validate20, instancePath+path63 + i20+path72, 42);
+}
+else {
+var valid66 = true;
+const len21 = data128.length;
+for(let i21=0; i21<len21; i21++){
+let data129 = data128[i21];
 const _errs328 = errors;
 if(true){
 if(isString(data129)){
 if(isLonger(data129, 1024)){
-return refuse(validate20, instancePath+path62 + i20+path73, 40);
+return refuse(validate20, instancePath+path63 + i20+path73 + i21, 40);
 }
 }
 else {
-return refuse(validate20, instancePath+path62 + i20+path73, 1);
+return refuse(validate20, instancePath+path63 + i20+path73 + i21, 1);
 }
 }
-var valid65 = _errs328 === errors;
+var valid66 = _errs328 === errors;
+if(!valid66){
+break;
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+path63 + i20+path72, 14);
+}
+}
+var valid65 = _errs326 === errors;
 }
 else {
 var valid65 = true;
 }
 if(valid65){
-let data130 = data108.timeoutMs;
+if(data109.password !== undefined){
+let data130 = data109.password;
 const _errs330 = errors;
-if(!(isInteger(data130))){
-return refuse(validate20, instancePath+path62 + i20+path65, 3);
+if(true){
+if(isString(data130)){
+if(isLonger(data130, 1024)){
+return refuse(validate20, instancePath+path63 + i20+path74, 40);
 }
-if(errors === _errs330){
-if(isNumber(data130)){
-if(data130 > 60000 || isNaN(data130)){
-return refuse(validate20, instancePath+path62 + i20+path65, 45);
 }
 else {
-if(data130 < 100 || isNaN(data130)){
-return refuse(validate20, instancePath+path62 + i20+path65, 46);
-}
-}
+return refuse(validate20, instancePath+path63 + i20+path74, 1);
 }
 }
 var valid65 = _errs330 === errors;
 }
+else {
+var valid65 = true;
+}
+if(valid65){
+let data131 = data109.timeoutMs;
+const _errs332 = errors;
+if(!(isInteger(data131))){
+return refuse(validate20, instancePath+path63 + i20+path66, 3);
+}
+if(errors === _errs332){
+if(isNumber(data131)){
+if(data131 > 60000 || isNaN(data131)){
+return refuse(validate20, instancePath+path63 + i20+path66, 45);
+}
+else {
+if(data131 < 100 || isNaN(data131)){
+return refuse(validate20, instancePath+path63 + i20+path66, 46);
+}
+}
+}
+}
+var valid65 = _errs332 === errors;
+}
 }
 }
 }
@@ -3244,7 +3260,7 @@ var valid65 = _errs330 === errors;
 }
 }
 else {
-return refuse(validate20, instancePath+path62 + i20, 18);
+return refuse(validate20, instancePath+path63 + i20, 18);
 }
 }
 if(props1 !== true){
@@ -3252,69 +3268,69 @@ props1 = true;
 }
 }
 else if(tag1 === "command"){
-const _errs332 = errors;
+const _errs334 = errors;
 if(true){
-if(isTable(data108)){
-if(data108.timeoutMs === undefined){
-data108.timeoutMs = 5000;
+if(isTable(data109)){
+if(data109.timeoutMs === undefined){
+data109.timeoutMs = 5000;
 }
 let missing26;
-if(((data108.ask === undefined) && (missing26 = "ask")) || ((data108.argv === undefined) && (missing26 = "argv"))){
-return refuse(validate20, instancePath+path62 + i20, lacking(missing26));
+if(((data109.ask === undefined) && (missing26 = "ask")) || ((data109.argv === undefined) && (missing26 = "argv"))){
+return refuse(validate20, instancePath+path63 + i20, lacking(missing26));
 }
 else {
-const _errs334 = errors;
-for(const key27 in data108){
+const _errs336 = errors;
+for(const key27 in data109){
 if(!(((((key27 === "ask") || (key27 === "argv")) || (key27 === "group")) || (key27 === "reads")) || (key27 === "timeoutMs"))){
-return refuse(validate20, instancePath+path62 + i20, 0);
+return refuse(validate20, instancePath+path63 + i20, 0);
 break;
 }
 }
-if(_errs334 === errors){
-if(data108.ask !== undefined){
-let data131 = data108.ask;
-const _errs335 = errors;
-if(!isString(data131)){
-return refuse(validate20, instancePath+path62 + i20+path63, 1);
+if(_errs336 === errors){
+if(data109.ask !== undefined){
+let data132 = data109.ask;
+const _errs337 = errors;
+if(!isString(data132)){
+return refuse(validate20, instancePath+path63 + i20+path64, 1);
 }
-if("command" !== data131){
-return refuse(validate20, instancePath+path62 + i20+path63, 2);
+if("command" !== data132){
+return refuse(validate20, instancePath+path63 + i20+path64, 2);
 }
-var valid68 = _errs335 === errors;
+var valid68 = _errs337 === errors;
 }
 else {
 var valid68 = true;
 }
 if(valid68){
-if(data108.argv !== undefined){
-let data132 = data108.argv;
-const _errs337 = errors;
+if(data109.argv !== undefined){
+let data133 = data109.argv;
+const _errs339 = errors;
 if(true){
-if(isArray(data132)){
-if(data132.length > 256){
-return refuse(validate20, instancePath+path62 + i20+path74, 52);
+if(isArray(data133)){
+if(data133.length > 256){
+return refuse(validate20, instancePath+path63 + i20+path75, 52);
 }
 else {
-if(data132.length < 1){
-return refuse(validate20, instancePath+path62 + i20+path74, 42);
+if(data133.length < 1){
+return refuse(validate20, instancePath+path63 + i20+path75, 42);
 }
 else {
 var valid69 = true;
-const len22 = data132.length;
+const len22 = data133.length;
 for(let i22=0; i22<len22; i22++){
-let data133 = data132[i22];
-const _errs339 = errors;
+let data134 = data133[i22];
+const _errs341 = errors;
 if(true){
-if(isString(data133)){
-if(isLonger(data133, 4096)){
-return refuse(validate20, instancePath+path62 + i20+path75 + i22, 34);
+if(isString(data134)){
+if(isLonger(data134, 4096)){
+return refuse(validate20, instancePath+path63 + i20+path76 + i22, 34);
 }
 }
 else {
-return refuse(validate20, instancePath+path62 + i20+path75 + i22, 1);
+return refuse(validate20, instancePath+path63 + i20+path76 + i22, 1);
 }
 }
-var valid69 = _errs339 === errors;
+var valid69 = _errs341 === errors;
 if(!valid69){
 break;
 }
@@ -3323,42 +3339,27 @@ break;
 }
 }
 else {
-return refuse(validate20, instancePath+path62 + i20+path74, 14);
+return refuse(validate20, instancePath+path63 + i20+path75, 14);
 }
 }
-var valid68 = _errs337 === errors;
-}
-else {
-var valid68 = true;
-}
-if(valid68){
-if(data108.group !== undefined){
-let data134 = data108.group;
-const _errs341 = errors;
-if(true){
-if(isString(data134)){
-if(!pattern30.test(data134)){
-return refuse(validate20, instancePath+path62 + i20+path76, 53);
-}
-}
-else {
-return refuse(validate20, instancePath+path62 + i20+path76, 1);
-}
-}
-var valid68 = _errs341 === errors;
+var valid68 = _errs339 === errors;
 }
 else {
 var valid68 = true;
 }
 if(valid68){
-if(data108.reads !== undefined){
-let data135 = data108.reads;
+if(data109.group !== undefined){
+let data135 = data109.group;
 const _errs343 = errors;
-if(!isString(data135)){
-return refuse(validate20, instancePath+path62 + i20+path77, 1);
+if(true){
+if(isString(data135)){
+if(!pattern30.test(data135)){
+return refuse(validate20, instancePath+path63 + i20+path77, 53);
 }
-if("everything" !== data135){
-return refuse(validate20, instancePath+path62 + i20+path77, 2);
+}
+else {
+return refuse(validate20, instancePath+path63 + i20+path77, 1);
+}
 }
 var valid68 = _errs343 === errors;
 }
@@ -3366,25 +3367,40 @@ else {
 var valid68 = true;
 }
 if(valid68){
-let data136 = data108.timeoutMs;
+if(data109.reads !== undefined){
+let data136 = data109.reads;
 const _errs345 = errors;
-if(!(isInteger(data136))){
-return refuse(validate20, instancePath+path62 + i20+path65, 3);
+if(!isString(data136)){
+return refuse(validate20, instancePath+path63 + i20+path78, 1);
 }
-if(errors === _errs345){
-if(isNumber(data136)){
-if(data136 > 60000 || isNaN(data136)){
-return refuse(validate20, instancePath+path62 + i20+path65, 45);
-}
-else {
-if(data136 < 100 || isNaN(data136)){
-return refuse(validate20, instancePath+path62 + i20+path65, 46);
-}
-}
-}
+if("everything" !== data136){
+return refuse(validate20, instancePath+path63 + i20+path78, 2);
 }
 var valid68 = _errs345 === errors;
 }
+else {
+var valid68 = true;
+}
+if(valid68){
+let data137 = data109.timeoutMs;
+const _errs347 = errors;
+if(!(isInteger(data137))){
+return refuse(validate20, instancePath+path63 + i20+path66, 3);
+}
+if(errors === _errs347){
+if(isNumber(data137)){
+if(data137 > 60000 || isNaN(data137)){
+return refuse(validate20, instancePath+path63 + i20+path66, 45);
+}
+else {
+if(data137 < 100 || isNaN(data137)){
+return refuse(validate20, instancePath+path63 + i20+path66, 46);
+}
+}
+}
+}
+var valid68 = _errs347 === errors;
+}
 }
 }
 }
@@ -3392,7 +3408,7 @@ var valid68 = _errs345 === errors;
 }
 }
 else {
-return refuse(validate20, instancePath+path62 + i20, 18);
+return refuse(validate20, instancePath+path63 + i20, 18);
 }
 }
 if(props1 !== true){
@@ -3400,36 +3416,36 @@ props1 = true;
 }
 }
 else if(tag1 === "clock"){
-const _errs347 = errors;
+const _errs349 = errors;
 if(true){
-if(isTable(data108)){
+if(isTable(data109)){
 let missing27;
-if((data108.ask === undefined) && (missing27 = "ask")){
-return refuse(validate20, instancePath+path62 + i20, lacking(missing27));
+if((data109.ask === undefined) && (missing27 = "ask")){
+return refuse(validate20, instancePath+path63 + i20, lacking(missing27));
 }
 else {
-const _errs349 = errors;
-for(const key28 in data108){
+const _errs351 = errors;
+for(const key28 in data109){
 if(!(key28 === "ask")){
-return refuse(validate20, instancePath+path62 + i20, 0);
+return refuse(validate20, instancePath+path63 + i20, 0);
 break;
 }
 }
-if(_errs349 === errors){
-if(data108.ask !== undefined){
-let data137 = data108.ask;
-if(!isString(data137)){
-return refuse(validate20, instancePath+path62 + i20+path63, 1);
+if(_errs351 === errors){
+if(data109.ask !== undefined){
+let data138 = data109.ask;
+if(!isString(data138)){
+return refuse(validate20, instancePath+path63 + i20+path64, 1);
 }
-if("clock" !== data137){
-return refuse(validate20, instancePath+path62 + i20+path63, 2);
+if("clock" !== data138){
+return refuse(validate20, instancePath+path63 + i20+path64, 2);
 }
 }
 }
 }
 }
 else {
-return refuse(validate20, instancePath+path62 + i20, 18);
+return refuse(validate20, instancePath+path63 + i20, 18);
 }
 }
 if(props1 !== true){
@@ -3437,113 +3453,113 @@ props1 = true;
 }
 }
 else if(tag1 === "ports"){
-const _errs352 = errors;
+const _errs354 = errors;
 if(true){
-if(isTable(data108)){
+if(isTable(data109)){
 let missing28;
-if(((data108.ask === undefined) && (missing28 = "ask")) || ((data108.ports === undefined) && (missing28 = "ports"))){
-return refuse(validate20, instancePath+path62 + i20, lacking(missing28));
+if(((data109.ask === undefined) && (missing28 = "ask")) || ((data109.ports === undefined) && (missing28 = "ports"))){
+return refuse(validate20, instancePath+path63 + i20, lacking(missing28));
 }
 else {
-const _errs354 = errors;
-for(const key29 in data108){
+const _errs356 = errors;
+for(const key29 in data109){
 if(!((key29 === "ask") || (key29 === "ports"))){
-return refuse(validate20, instancePath+path62 + i20, 0);
+return refuse(validate20, instancePath+path63 + i20, 0);
 break;
 }
 }
-if(_errs354 === errors){
-if(data108.ask !== undefined){
-let data138 = data108.ask;
-const _errs355 = errors;
-if(!isString(data138)){
-return refuse(validate20, instancePath+path62 + i20+path63, 1);
+if(_errs356 === errors){
+if(data109.ask !== undefined){
+let data139 = data109.ask;
+const _errs357 = errors;
+if(!isString(data139)){
+return refuse(validate20, instancePath+path63 + i20+path64, 1);
 }
-if("ports" !== data138){
-return refuse(validate20, instancePath+path62 + i20+path63, 2);
+if("ports" !== data139){
+return refuse(validate20, instancePath+path63 + i20+path64, 2);
 }
-var valid73 = _errs355 === errors;
+var valid73 = _errs357 === errors;
 }
 else {
 var valid73 = true;
 }
 if(valid73){
-if(data108.ports !== undefined){
-let data139 = data108.ports;
-const _errs357 = errors;
+if(data109.ports !== undefined){
+let data140 = data109.ports;
+const _errs359 = errors;
 if(true){
-if(isArray(data139)){
-if(data139.length > 256){
-return refuse(validate20, instancePath+path62 + i20+path78, 52);
+if(isArray(data140)){
+if(data140.length > 256){
+return refuse(validate20, instancePath+path63 + i20+path79, 52);
 }
 else {
 var valid74 = true;
-const len23 = data139.length;
+const len23 = data140.length;
 for(let i23=0; i23<len23; i23++){
-let data140 = data139[i23];
-const _errs359 = errors;
+let data141 = data140[i23];
+const _errs361 = errors;
 if(true){
-if(isTable(data140)){
+if(isTable(data141)){
 let missing29;
-if(((data140.transport === undefined) && (missing29 = "transport")) || ((data140.port === undefined) && (missing29 = "port"))){
-return refuse(validate20, instancePath+path62 + i20+path79 + i23, lacking(missing29));
+if(((data141.transport === undefined) && (missing29 = "transport")) || ((data141.port === undefined) && (missing29 = "port"))){
+return refuse(validate20, instancePath+path63 + i20+path80 + i23, lacking(missing29));
 }
 else {
-const _errs361 = errors;
-for(const key30 in data140){
+const _errs363 = errors;
+for(const key30 in data141){
 if(!((key30 === "transport") || (key30 === "port"))){
-return refuse(validate20, instancePath+path62 + i20+path79 + i23, 0);
+return refuse(validate20, instancePath+path63 + i20+path80 + i23, 0);
 break;
 }
 }
-if(_errs361 === errors){
-if(data140.transport !== undefined){
-let data141 = data140.transport;
-const _errs362 = errors;
-if(!isString(data141)){
-return refuse(validate20, instancePath+path62 + i20+path79 + i23+path80, 1);
-}
-if(!((data141 === "tcp") || (data141 === "udp"))){
-return refuse(validate20, instancePath+path62 + i20+path79 + i23+path80, 50);
-}
-var valid75 = _errs362 === errors;
-}
-else {
-var valid75 = true;
-}
-if(valid75){
-if(data140.port !== undefined){
-let data142 = data140.port;
+if(_errs363 === errors){
+if(data141.transport !== undefined){
+let data142 = data141.transport;
 const _errs364 = errors;
-if(!(isInteger(data142))){
-return refuse(validate20, instancePath+path62 + i20+path79 + i23+path64, 3);
+if(!isString(data142)){
+return refuse(validate20, instancePath+path63 + i20+path80 + i23+path81, 1);
 }
-if(errors === _errs364){
-if(isNumber(data142)){
-if(data142 > 65535 || isNaN(data142)){
-return refuse(validate20, instancePath+path62 + i20+path79 + i23+path64, 44);
-}
-else {
-if(data142 < 1 || isNaN(data142)){
-return refuse(validate20, instancePath+path62 + i20+path79 + i23+path64, 5);
-}
-}
-}
+if(!((data142 === "tcp") || (data142 === "udp"))){
+return refuse(validate20, instancePath+path63 + i20+path80 + i23+path81, 50);
 }
 var valid75 = _errs364 === errors;
 }
 else {
 var valid75 = true;
 }
+if(valid75){
+if(data141.port !== undefined){
+let data143 = data141.port;
+const _errs366 = errors;
+if(!(isInteger(data143))){
+return refuse(validate20, instancePath+path63 + i20+path80 + i23+path65, 3);
+}
+if(errors === _errs366){
+if(isNumber(data143)){
+if(data143 > 65535 || isNaN(data143)){
+return refuse(validate20, instancePath+path63 + i20+path80 + i23+path65, 44);
+}
+else {
+if(data143 < 1 || isNaN(data143)){
+return refuse(validate20, instancePath+path63 + i20+path80 + i23+path65, 5);
+}
+}
+}
+}
+var valid75 = _errs366 === errors;
+}
+else {
+var valid75 = true;
+}
 }
 }
 }
 }
 else {
-return refuse(validate20, instancePath+path62 + i20+path79 + i23, 18);
+return refuse(validate20, instancePath+path63 + i20+path80 + i23, 18);
 }
 }
-var valid74 = _errs359 === errors;
+var valid74 = _errs361 === errors;
 if(!valid74){
 break;
 }
@@ -3551,10 +3567,10 @@ break;
 }
 }
 else {
-return refuse(validate20, instancePath+path62 + i20+path78, 14);
+return refuse(validate20, instancePath+path63 + i20+path79, 14);
 }
 }
-var valid73 = _errs357 === errors;
+var valid73 = _errs359 === errors;
 }
 else {
 var valid73 = true;
@@ -3564,7 +3580,7 @@ var valid73 = true;
 }
 }
 else {
-return refuse(validate20, instancePath+path62 + i20, 18);
+return refuse(validate20, instancePath+path63 + i20, 18);
 }
 }
 if(props1 !== true){
@@ -3572,57 +3588,33 @@ props1 = true;
 }
 }
 else if(tag1 === "lookup"){
-const _errs366 = errors;
+const _errs368 = errors;
 if(true){
-if(isTable(data108)){
-if(data108.timeoutMs === undefined){
-data108.timeoutMs = 5000;
+if(isTable(data109)){
+if(data109.timeoutMs === undefined){
+data109.timeoutMs = 5000;
 }
 let missing30;
-if(((data108.ask === undefined) && (missing30 = "ask")) || ((data108.name === undefined) && (missing30 = "name"))){
-return refuse(validate20, instancePath+path62 + i20, lacking(missing30));
+if(((data109.ask === undefined) && (missing30 = "ask")) || ((data109.name === undefined) && (missing30 = "name"))){
+return refuse(validate20, instancePath+path63 + i20, lacking(missing30));
 }
 else {
-const _errs368 = errors;
-for(const key31 in data108){
+const _errs370 = errors;
+for(const key31 in data109){
 if(!(((key31 === "ask") || (key31 === "name")) || (key31 === "timeoutMs"))){
-return refuse(validate20, instancePath+path62 + i20, 0);
+return refuse(validate20, instancePath+path63 + i20, 0);
 break;
 }
 }
-if(_errs368 === errors){
-if(data108.ask !== undefined){
-let data143 = data108.ask;
-const _errs369 = errors;
-if(!isString(data143)){
-return refuse(validate20, instancePath+path62 + i20+path63, 1);
-}
-if("lookup" !== data143){
-return refuse(validate20, instancePath+path62 + i20+path63, 2);
-}
-var valid77 = _errs369 === errors;
-}
-else {
-var valid77 = true;
-}
-if(valid77){
-if(data108.name !== undefined){
-let data144 = data108.name;
+if(_errs370 === errors){
+if(data109.ask !== undefined){
+let data144 = data109.ask;
 const _errs371 = errors;
-if(true){
-if(isString(data144)){
-if(isLonger(data144, 253)){
-return refuse(validate20, instancePath+path62 + i20+path22, 54);
+if(!isString(data144)){
+return refuse(validate20, instancePath+path63 + i20+path64, 1);
 }
-else {
-if(data144.length < 1){
-return refuse(validate20, instancePath+path62 + i20+path22, 21);
-}
-}
-}
-else {
-return refuse(validate20, instancePath+path62 + i20+path22, 1);
-}
+if("lookup" !== data144){
+return refuse(validate20, instancePath+path63 + i20+path64, 2);
 }
 var valid77 = _errs371 === errors;
 }
@@ -3630,31 +3622,55 @@ else {
 var valid77 = true;
 }
 if(valid77){
-let data145 = data108.timeoutMs;
+if(data109.name !== undefined){
+let data145 = data109.name;
 const _errs373 = errors;
-if(!(isInteger(data145))){
-return refuse(validate20, instancePath+path62 + i20+path65, 3);
-}
-if(errors === _errs373){
-if(isNumber(data145)){
-if(data145 > 60000 || isNaN(data145)){
-return refuse(validate20, instancePath+path62 + i20+path65, 45);
+if(true){
+if(isString(data145)){
+if(isLonger(data145, 253)){
+return refuse(validate20, instancePath+path63 + i20+path22, 54);
 }
 else {
-if(data145 < 100 || isNaN(data145)){
-return refuse(validate20, instancePath+path62 + i20+path65, 46);
+if(data145.length < 1){
+return refuse(validate20, instancePath+path63 + i20+path22, 21);
 }
 }
+}
+else {
+return refuse(validate20, instancePath+path63 + i20+path22, 1);
 }
 }
 var valid77 = _errs373 === errors;
 }
+else {
+var valid77 = true;
+}
+if(valid77){
+let data146 = data109.timeoutMs;
+const _errs375 = errors;
+if(!(isInteger(data146))){
+return refuse(validate20, instancePath+path63 + i20+path66, 3);
+}
+if(errors === _errs375){
+if(isNumber(data146)){
+if(data146 > 60000 || isNaN(data146)){
+return refuse(validate20, instancePath+path63 + i20+path66, 45);
+}
+else {
+if(data146 < 100 || isNaN(data146)){
+return refuse(validate20, instancePath+path63 + i20+path66, 46);
+}
+}
+}
+}
+var valid77 = _errs375 === errors;
+}
 }
 }
 }
 }
 else {
-return refuse(validate20, instancePath+path62 + i20, 18);
+return refuse(validate20, instancePath+path63 + i20, 18);
 }
 }
 if(props1 !== true){
@@ -3662,45 +3678,30 @@ props1 = true;
 }
 }
 else if(tag1 === "listen"){
-const _errs375 = errors;
+const _errs377 = errors;
 if(true){
-if(isTable(data108)){
+if(isTable(data109)){
 let missing31;
-if(((((data108.ask === undefined) && (missing31 = "ask")) || ((data108.transport === undefined) && (missing31 = "transport"))) || ((data108.port === undefined) && (missing31 = "port"))) || ((data108.forMs === undefined) && (missing31 = "forMs"))){
-return refuse(validate20, instancePath+path62 + i20, lacking(missing31));
+if(((((data109.ask === undefined) && (missing31 = "ask")) || ((data109.transport === undefined) && (missing31 = "transport"))) || ((data109.port === undefined) && (missing31 = "port"))) || ((data109.forMs === undefined) && (missing31 = "forMs"))){
+return refuse(validate20, instancePath+path63 + i20, lacking(missing31));
 }
 else {
-const _errs377 = errors;
-for(const key32 in data108){
+const _errs379 = errors;
+for(const key32 in data109){
 if(!((((key32 === "ask") || (key32 === "transport")) || (key32 === "port")) || (key32 === "forMs"))){
-return refuse(validate20, instancePath+path62 + i20, 0);
+return refuse(validate20, instancePath+path63 + i20, 0);
 break;
 }
 }
-if(_errs377 === errors){
-if(data108.ask !== undefined){
-let data146 = data108.ask;
-const _errs378 = errors;
-if(!isString(data146)){
-return refuse(validate20, instancePath+path62 + i20+path63, 1);
-}
-if("listen" !== data146){
-return refuse(validate20, instancePath+path62 + i20+path63, 2);
-}
-var valid79 = _errs378 === errors;
-}
-else {
-var valid79 = true;
-}
-if(valid79){
-if(data108.transport !== undefined){
-let data147 = data108.transport;
+if(_errs379 === errors){
+if(data109.ask !== undefined){
+let data147 = data109.ask;
 const _errs380 = errors;
 if(!isString(data147)){
-return refuse(validate20, instancePath+path62 + i20+path80, 1);
+return refuse(validate20, instancePath+path63 + i20+path64, 1);
 }
-if(!((data147 === "tcp") || (data147 === "udp"))){
-return refuse(validate20, instancePath+path62 + i20+path80, 50);
+if("listen" !== data147){
+return refuse(validate20, instancePath+path63 + i20+path64, 2);
 }
 var valid79 = _errs380 === errors;
 }
@@ -3708,23 +3709,14 @@ else {
 var valid79 = true;
 }
 if(valid79){
-if(data108.port !== undefined){
-let data148 = data108.port;
+if(data109.transport !== undefined){
+let data148 = data109.transport;
 const _errs382 = errors;
-if(!(isInteger(data148))){
-return refuse(validate20, instancePath+path62 + i20+path64, 3);
+if(!isString(data148)){
+return refuse(validate20, instancePath+path63 + i20+path81, 1);
 }
-if(errors === _errs382){
-if(isNumber(data148)){
-if(data148 > 65535 || isNaN(data148)){
-return refuse(validate20, instancePath+path62 + i20+path64, 44);
-}
-else {
-if(data148 < 1 || isNaN(data148)){
-return refuse(validate20, instancePath+path62 + i20+path64, 5);
-}
-}
-}
+if(!((data148 === "tcp") || (data148 === "udp"))){
+return refuse(validate20, instancePath+path63 + i20+path81, 50);
 }
 var valid79 = _errs382 === errors;
 }
@@ -3732,20 +3724,20 @@ else {
 var valid79 = true;
 }
 if(valid79){
-if(data108.forMs !== undefined){
-let data149 = data108.forMs;
+if(data109.port !== undefined){
+let data149 = data109.port;
 const _errs384 = errors;
 if(!(isInteger(data149))){
-return refuse(validate20, instancePath+path62 + i20+path81, 3);
+return refuse(validate20, instancePath+path63 + i20+path65, 3);
 }
 if(errors === _errs384){
 if(isNumber(data149)){
-if(data149 > 60000 || isNaN(data149)){
-return refuse(validate20, instancePath+path62 + i20+path81, 45);
+if(data149 > 65535 || isNaN(data149)){
+return refuse(validate20, instancePath+path63 + i20+path65, 44);
 }
 else {
-if(data149 < 100 || isNaN(data149)){
-return refuse(validate20, instancePath+path62 + i20+path81, 46);
+if(data149 < 1 || isNaN(data149)){
+return refuse(validate20, instancePath+path63 + i20+path65, 5);
 }
 }
 }
@@ -3755,6 +3747,30 @@ var valid79 = _errs384 === errors;
 else {
 var valid79 = true;
 }
+if(valid79){
+if(data109.forMs !== undefined){
+let data150 = data109.forMs;
+const _errs386 = errors;
+if(!(isInteger(data150))){
+return refuse(validate20, instancePath+path63 + i20+path82, 3);
+}
+if(errors === _errs386){
+if(isNumber(data150)){
+if(data150 > 60000 || isNaN(data150)){
+return refuse(validate20, instancePath+path63 + i20+path82, 45);
+}
+else {
+if(data150 < 100 || isNaN(data150)){
+return refuse(validate20, instancePath+path63 + i20+path82, 46);
+}
+}
+}
+}
+var valid79 = _errs386 === errors;
+}
+else {
+var valid79 = true;
+}
 }
 }
 }
@@ -3762,7 +3778,7 @@ var valid79 = true;
 }
 }
 else {
-return refuse(validate20, instancePath+path62 + i20, 18);
+return refuse(validate20, instancePath+path63 + i20, 18);
 }
 }
 if(props1 !== true){
@@ -3770,52 +3786,33 @@ props1 = true;
 }
 }
 else if(tag1 === "udp"){
-const _errs386 = errors;
+const _errs388 = errors;
 if(true){
-if(isTable(data108)){
-if(data108.timeoutMs === undefined){
-data108.timeoutMs = 5000;
+if(isTable(data109)){
+if(data109.timeoutMs === undefined){
+data109.timeoutMs = 5000;
 }
 let missing32;
-if((((data108.ask === undefined) && (missing32 = "ask")) || ((data108.host === undefined) && (missing32 = "host"))) || ((data108.port === undefined) && (missing32 = "port"))){
-return refuse(validate20, instancePath+path62 + i20, lacking(missing32));
+if((((data109.ask === undefined) && (missing32 = "ask")) || ((data109.host === undefined) && (missing32 = "host"))) || ((data109.port === undefined) && (missing32 = "port"))){
+return refuse(validate20, instancePath+path63 + i20, lacking(missing32));
 }
 else {
-const _errs388 = errors;
-for(const key33 in data108){
+const _errs390 = errors;
+for(const key33 in data109){
 if(!((((key33 === "ask") || (key33 === "host")) || (key33 === "port")) || (key33 === "timeoutMs"))){
-return refuse(validate20, instancePath+path62 + i20, 0);
+return refuse(validate20, instancePath+path63 + i20, 0);
 break;
 }
 }
-if(_errs388 === errors){
-if(data108.ask !== undefined){
-let data150 = data108.ask;
-const _errs389 = errors;
-if(!isString(data150)){
-return refuse(validate20, instancePath+path62 + i20+path63, 1);
-}
-if("udp" !== data150){
-return refuse(validate20, instancePath+path62 + i20+path63, 2);
-}
-var valid81 = _errs389 === errors;
-}
-else {
-var valid81 = true;
-}
-if(valid81){
-if(data108.host !== undefined){
-let data151 = data108.host;
+if(_errs390 === errors){
+if(data109.ask !== undefined){
+let data151 = data109.ask;
 const _errs391 = errors;
-if(true){
-if(isString(data151)){
-if(isLonger(data151, 255)){
-return refuse(validate20, instancePath+path62 + i20+path2, 43);
+if(!isString(data151)){
+return refuse(validate20, instancePath+path63 + i20+path64, 1);
 }
-}
-else {
-return refuse(validate20, instancePath+path62 + i20+path2, 1);
-}
+if("udp" !== data151){
+return refuse(validate20, instancePath+path63 + i20+path64, 2);
 }
 var valid81 = _errs391 === errors;
 }
@@ -3823,22 +3820,17 @@ else {
 var valid81 = true;
 }
 if(valid81){
-if(data108.port !== undefined){
-let data152 = data108.port;
+if(data109.host !== undefined){
+let data152 = data109.host;
 const _errs393 = errors;
-if(!(isInteger(data152))){
-return refuse(validate20, instancePath+path62 + i20+path64, 3);
+if(true){
+if(isString(data152)){
+if(isLonger(data152, 255)){
+return refuse(validate20, instancePath+path63 + i20+path2, 43);
 }
-if(errors === _errs393){
-if(isNumber(data152)){
-if(data152 > 65535 || isNaN(data152)){
-return refuse(validate20, instancePath+path62 + i20+path64, 44);
 }
 else {
-if(data152 < 1 || isNaN(data152)){
-return refuse(validate20, instancePath+path62 + i20+path64, 5);
-}
-}
+return refuse(validate20, instancePath+path63 + i20+path2, 1);
 }
 }
 var valid81 = _errs393 === errors;
@@ -3847,32 +3839,56 @@ else {
 var valid81 = true;
 }
 if(valid81){
-let data153 = data108.timeoutMs;
+if(data109.port !== undefined){
+let data153 = data109.port;
 const _errs395 = errors;
 if(!(isInteger(data153))){
-return refuse(validate20, instancePath+path62 + i20+path65, 3);
+return refuse(validate20, instancePath+path63 + i20+path65, 3);
 }
 if(errors === _errs395){
 if(isNumber(data153)){
-if(data153 > 60000 || isNaN(data153)){
-return refuse(validate20, instancePath+path62 + i20+path65, 45);
+if(data153 > 65535 || isNaN(data153)){
+return refuse(validate20, instancePath+path63 + i20+path65, 44);
 }
 else {
-if(data153 < 100 || isNaN(data153)){
-return refuse(validate20, instancePath+path62 + i20+path65, 46);
+if(data153 < 1 || isNaN(data153)){
+return refuse(validate20, instancePath+path63 + i20+path65, 5);
 }
 }
 }
 }
 var valid81 = _errs395 === errors;
 }
+else {
+var valid81 = true;
+}
+if(valid81){
+let data154 = data109.timeoutMs;
+const _errs397 = errors;
+if(!(isInteger(data154))){
+return refuse(validate20, instancePath+path63 + i20+path66, 3);
+}
+if(errors === _errs397){
+if(isNumber(data154)){
+if(data154 > 60000 || isNaN(data154)){
+return refuse(validate20, instancePath+path63 + i20+path66, 45);
+}
+else {
+if(data154 < 100 || isNaN(data154)){
+return refuse(validate20, instancePath+path63 + i20+path66, 46);
+}
+}
+}
+}
+var valid81 = _errs397 === errors;
+}
 }
 }
 }
 }
 }
 else {
-return refuse(validate20, instancePath+path62 + i20, 18);
+return refuse(validate20, instancePath+path63 + i20, 18);
 }
 }
 if(props1 !== true){
@@ -3880,54 +3896,30 @@ props1 = true;
 }
 }
 else if(tag1 === "processes"){
-const _errs397 = errors;
+const _errs399 = errors;
 if(true){
-if(isTable(data108)){
+if(isTable(data109)){
 let missing33;
-if((data108.ask === undefined) && (missing33 = "ask")){
-return refuse(validate20, instancePath+path62 + i20, lacking(missing33));
+if((data109.ask === undefined) && (missing33 = "ask")){
+return refuse(validate20, instancePath+path63 + i20, lacking(missing33));
 }
 else {
-const _errs399 = errors;
-for(const key34 in data108){
+const _errs401 = errors;
+for(const key34 in data109){
 if(!(((key34 === "ask") || (key34 === "name")) || (key34 === "arguments"))){
-return refuse(validate20, instancePath+path62 + i20, 0);
+return refuse(validate20, instancePath+path63 + i20, 0);
 break;
 }
 }
-if(_errs399 === errors){
-if(data108.ask !== undefined){
-let data154 = data108.ask;
-const _errs400 = errors;
-if(!isString(data154)){
-return refuse(validate20, instancePath+path62 + i20+path63, 1);
-}
-if("processes" !== data154){
-return refuse(validate20, instancePath+path62 + i20+path63, 2);
-}
-var valid83 = _errs400 === errors;
-}
-else {
-var valid83 = true;
-}
-if(valid83){
-if(data108.name !== undefined){
-let data155 = data108.name;
+if(_errs401 === errors){
+if(data109.ask !== undefined){
+let data155 = data109.ask;
 const _errs402 = errors;
-if(true){
-if(isString(data155)){
-if(isLonger(data155, 256)){
-return refuse(validate20, instancePath+path62 + i20+path22, 51);
+if(!isString(data155)){
+return refuse(validate20, instancePath+path63 + i20+path64, 1);
 }
-else {
-if(data155.length < 1){
-return refuse(validate20, instancePath+path62 + i20+path22, 21);
-}
-}
-}
-else {
-return refuse(validate20, instancePath+path62 + i20+path22, 1);
-}
+if("processes" !== data155){
+return refuse(validate20, instancePath+path63 + i20+path64, 2);
 }
 var valid83 = _errs402 === errors;
 }
@@ -3935,12 +3927,36 @@ else {
 var valid83 = true;
 }
 if(valid83){
-if(data108.arguments !== undefined){
+if(data109.name !== undefined){
+let data156 = data109.name;
 const _errs404 = errors;
-if(typeof data108.arguments !== "boolean"){
-return refuse(validate20, instancePath+path62 + i20+"/arguments", 28);
+if(true){
+if(isString(data156)){
+if(isLonger(data156, 256)){
+return refuse(validate20, instancePath+path63 + i20+path22, 51);
+}
+else {
+if(data156.length < 1){
+return refuse(validate20, instancePath+path63 + i20+path22, 21);
+}
+}
+}
+else {
+return refuse(validate20, instancePath+path63 + i20+path22, 1);
+}
 }
 var valid83 = _errs404 === errors;
+}
+else {
+var valid83 = true;
+}
+if(valid83){
+if(data109.arguments !== undefined){
+const _errs406 = errors;
+if(typeof data109.arguments !== "boolean"){
+return refuse(validate20, instancePath+path63 + i20+"/arguments", 28);
+}
+var valid83 = _errs406 === errors;
 }
 else {
 var valid83 = true;
@@ -3951,7 +3967,7 @@ var valid83 = true;
 }
 }
 else {
-return refuse(validate20, instancePath+path62 + i20, 18);
+return refuse(validate20, instancePath+path63 + i20, 18);
 }
 }
 if(props1 !== true){
@@ -3959,66 +3975,66 @@ props1 = true;
 }
 }
 else if(tag1 === "sockets"){
-const _errs406 = errors;
+const _errs408 = errors;
 if(true){
-if(isTable(data108)){
+if(isTable(data109)){
 let missing34;
-if((data108.ask === undefined) && (missing34 = "ask")){
-return refuse(validate20, instancePath+path62 + i20, lacking(missing34));
+if((data109.ask === undefined) && (missing34 = "ask")){
+return refuse(validate20, instancePath+path63 + i20, lacking(missing34));
 }
 else {
-const _errs408 = errors;
-for(const key35 in data108){
+const _errs410 = errors;
+for(const key35 in data109){
 if(!((key35 === "ask") || (key35 === "port"))){
-return refuse(validate20, instancePath+path62 + i20, 0);
+return refuse(validate20, instancePath+path63 + i20, 0);
 break;
 }
 }
-if(_errs408 === errors){
-if(data108.ask !== undefined){
-let data157 = data108.ask;
-const _errs409 = errors;
-if(!isString(data157)){
-return refuse(validate20, instancePath+path62 + i20+path63, 1);
-}
-if("sockets" !== data157){
-return refuse(validate20, instancePath+path62 + i20+path63, 2);
-}
-var valid85 = _errs409 === errors;
-}
-else {
-var valid85 = true;
-}
-if(valid85){
-if(data108.port !== undefined){
-let data158 = data108.port;
+if(_errs410 === errors){
+if(data109.ask !== undefined){
+let data158 = data109.ask;
 const _errs411 = errors;
-if(!(isInteger(data158))){
-return refuse(validate20, instancePath+path62 + i20+path64, 3);
+if(!isString(data158)){
+return refuse(validate20, instancePath+path63 + i20+path64, 1);
 }
-if(errors === _errs411){
-if(isNumber(data158)){
-if(data158 > 65535 || isNaN(data158)){
-return refuse(validate20, instancePath+path62 + i20+path64, 44);
-}
-else {
-if(data158 < 1 || isNaN(data158)){
-return refuse(validate20, instancePath+path62 + i20+path64, 5);
-}
-}
-}
+if("sockets" !== data158){
+return refuse(validate20, instancePath+path63 + i20+path64, 2);
 }
 var valid85 = _errs411 === errors;
 }
 else {
 var valid85 = true;
 }
+if(valid85){
+if(data109.port !== undefined){
+let data159 = data109.port;
+const _errs413 = errors;
+if(!(isInteger(data159))){
+return refuse(validate20, instancePath+path63 + i20+path65, 3);
+}
+if(errors === _errs413){
+if(isNumber(data159)){
+if(data159 > 65535 || isNaN(data159)){
+return refuse(validate20, instancePath+path63 + i20+path65, 44);
+}
+else {
+if(data159 < 1 || isNaN(data159)){
+return refuse(validate20, instancePath+path63 + i20+path65, 5);
+}
+}
+}
+}
+var valid85 = _errs413 === errors;
+}
+else {
+var valid85 = true;
+}
 }
 }
 }
 }
 else {
-return refuse(validate20, instancePath+path62 + i20, 18);
+return refuse(validate20, instancePath+path63 + i20, 18);
 }
 }
 if(props1 !== true){
@@ -4026,57 +4042,33 @@ props1 = true;
 }
 }
 else if(tag1 === "journal"){
-const _errs413 = errors;
+const _errs415 = errors;
 if(true){
-if(isTable(data108)){
-if(data108.timeoutMs === undefined){
-data108.timeoutMs = 5000;
+if(isTable(data109)){
+if(data109.timeoutMs === undefined){
+data109.timeoutMs = 5000;
 }
 let missing35;
-if((((data108.ask === undefined) && (missing35 = "ask")) || ((data108.unit === undefined) && (missing35 = "unit"))) || ((data108.lines === undefined) && (missing35 = "lines"))){
-return refuse(validate20, instancePath+path62 + i20, lacking(missing35));
+if((((data109.ask === undefined) && (missing35 = "ask")) || ((data109.unit === undefined) && (missing35 = "unit"))) || ((data109.lines === undefined) && (missing35 = "lines"))){
+return refuse(validate20, instancePath+path63 + i20, lacking(missing35));
 }
 else {
-const _errs415 = errors;
-for(const key36 in data108){
+const _errs417 = errors;
+for(const key36 in data109){
 if(!(((((key36 === "ask") || (key36 === "unit")) || (key36 === "lines")) || (key36 === "withinMs")) || (key36 === "timeoutMs"))){
-return refuse(validate20, instancePath+path62 + i20, 0);
+return refuse(validate20, instancePath+path63 + i20, 0);
 break;
 }
 }
-if(_errs415 === errors){
-if(data108.ask !== undefined){
-let data159 = data108.ask;
-const _errs416 = errors;
-if(!isString(data159)){
-return refuse(validate20, instancePath+path62 + i20+path63, 1);
-}
-if("journal" !== data159){
-return refuse(validate20, instancePath+path62 + i20+path63, 2);
-}
-var valid87 = _errs416 === errors;
-}
-else {
-var valid87 = true;
-}
-if(valid87){
-if(data108.unit !== undefined){
-let data160 = data108.unit;
+if(_errs417 === errors){
+if(data109.ask !== undefined){
+let data160 = data109.ask;
 const _errs418 = errors;
-if(true){
-if(isString(data160)){
-if(isLonger(data160, 256)){
-return refuse(validate20, instancePath+path62 + i20+path82, 51);
+if(!isString(data160)){
+return refuse(validate20, instancePath+path63 + i20+path64, 1);
 }
-else {
-if(data160.length < 1){
-return refuse(validate20, instancePath+path62 + i20+path82, 21);
-}
-}
-}
-else {
-return refuse(validate20, instancePath+path62 + i20+path82, 1);
-}
+if("journal" !== data160){
+return refuse(validate20, instancePath+path63 + i20+path64, 2);
 }
 var valid87 = _errs418 === errors;
 }
@@ -4084,22 +4076,22 @@ else {
 var valid87 = true;
 }
 if(valid87){
-if(data108.lines !== undefined){
-let data161 = data108.lines;
+if(data109.unit !== undefined){
+let data161 = data109.unit;
 const _errs420 = errors;
-if(!(isInteger(data161))){
-return refuse(validate20, instancePath+path62 + i20+path83, 3);
-}
-if(errors === _errs420){
-if(isNumber(data161)){
-if(data161 > 1000 || isNaN(data161)){
-return refuse(validate20, instancePath+path62 + i20+path83, 55);
+if(true){
+if(isString(data161)){
+if(isLonger(data161, 256)){
+return refuse(validate20, instancePath+path63 + i20+path83, 51);
 }
 else {
-if(data161 < 1 || isNaN(data161)){
-return refuse(validate20, instancePath+path62 + i20+path83, 5);
+if(data161.length < 1){
+return refuse(validate20, instancePath+path63 + i20+path83, 21);
 }
 }
+}
+else {
+return refuse(validate20, instancePath+path63 + i20+path83, 1);
 }
 }
 var valid87 = _errs420 === errors;
@@ -4108,20 +4100,20 @@ else {
 var valid87 = true;
 }
 if(valid87){
-if(data108.withinMs !== undefined){
-let data162 = data108.withinMs;
+if(data109.lines !== undefined){
+let data162 = data109.lines;
 const _errs422 = errors;
 if(!(isInteger(data162))){
-return refuse(validate20, instancePath+path62 + i20+path84, 3);
+return refuse(validate20, instancePath+path63 + i20+path84, 3);
 }
 if(errors === _errs422){
 if(isNumber(data162)){
-if(data162 > 9007199254740991 || isNaN(data162)){
-return refuse(validate20, instancePath+path62 + i20+path84, 4);
+if(data162 > 1000 || isNaN(data162)){
+return refuse(validate20, instancePath+path63 + i20+path84, 55);
 }
 else {
-if(data162 < 1000 || isNaN(data162)){
-return refuse(validate20, instancePath+path62 + i20+path84, 16);
+if(data162 < 1 || isNaN(data162)){
+return refuse(validate20, instancePath+path63 + i20+path84, 5);
 }
 }
 }
@@ -4132,25 +4124,49 @@ else {
 var valid87 = true;
 }
 if(valid87){
-let data163 = data108.timeoutMs;
+if(data109.withinMs !== undefined){
+let data163 = data109.withinMs;
 const _errs424 = errors;
 if(!(isInteger(data163))){
-return refuse(validate20, instancePath+path62 + i20+path65, 3);
+return refuse(validate20, instancePath+path63 + i20+path85, 3);
 }
 if(errors === _errs424){
 if(isNumber(data163)){
-if(data163 > 60000 || isNaN(data163)){
-return refuse(validate20, instancePath+path62 + i20+path65, 45);
+if(data163 > 9007199254740991 || isNaN(data163)){
+return refuse(validate20, instancePath+path63 + i20+path85, 4);
 }
 else {
-if(data163 < 100 || isNaN(data163)){
-return refuse(validate20, instancePath+path62 + i20+path65, 46);
+if(data163 < 1000 || isNaN(data163)){
+return refuse(validate20, instancePath+path63 + i20+path85, 16);
 }
 }
 }
 }
 var valid87 = _errs424 === errors;
 }
+else {
+var valid87 = true;
+}
+if(valid87){
+let data164 = data109.timeoutMs;
+const _errs426 = errors;
+if(!(isInteger(data164))){
+return refuse(validate20, instancePath+path63 + i20+path66, 3);
+}
+if(errors === _errs426){
+if(isNumber(data164)){
+if(data164 > 60000 || isNaN(data164)){
+return refuse(validate20, instancePath+path63 + i20+path66, 45);
+}
+else {
+if(data164 < 100 || isNaN(data164)){
+return refuse(validate20, instancePath+path63 + i20+path66, 46);
+}
+}
+}
+}
+var valid87 = _errs426 === errors;
+}
 }
 }
 }
@@ -4158,7 +4174,7 @@ var valid87 = _errs424 === errors;
 }
 }
 else {
-return refuse(validate20, instancePath+path62 + i20, 18);
+return refuse(validate20, instancePath+path63 + i20, 18);
 }
 }
 if(props1 !== true){
@@ -4166,79 +4182,33 @@ props1 = true;
 }
 }
 else if(tag1 === "health"){
-const _errs426 = errors;
+const _errs428 = errors;
 if(true){
-if(isTable(data108)){
-if(data108.timeoutMs === undefined){
-data108.timeoutMs = 5000;
+if(isTable(data109)){
+if(data109.timeoutMs === undefined){
+data109.timeoutMs = 5000;
 }
 let missing36;
-if(((data108.ask === undefined) && (missing36 = "ask")) || ((data108.withinMs === undefined) && (missing36 = "withinMs"))){
-return refuse(validate20, instancePath+path62 + i20, lacking(missing36));
+if(((data109.ask === undefined) && (missing36 = "ask")) || ((data109.withinMs === undefined) && (missing36 = "withinMs"))){
+return refuse(validate20, instancePath+path63 + i20, lacking(missing36));
 }
 else {
-const _errs428 = errors;
-for(const key37 in data108){
+const _errs430 = errors;
+for(const key37 in data109){
 if(!((((key37 === "ask") || (key37 === "units")) || (key37 === "withinMs")) || (key37 === "timeoutMs"))){
-return refuse(validate20, instancePath+path62 + i20, 0);
+return refuse(validate20, instancePath+path63 + i20, 0);
 break;
 }
 }
-if(_errs428 === errors){
-if(data108.ask !== undefined){
-let data164 = data108.ask;
-const _errs429 = errors;
-if(!isString(data164)){
-return refuse(validate20, instancePath+path62 + i20+path63, 1);
-}
-if("health" !== data164){
-return refuse(validate20, instancePath+path62 + i20+path63, 2);
-}
-var valid89 = _errs429 === errors;
-}
-else {
-var valid89 = true;
-}
-if(valid89){
-if(data108.units !== undefined){
-let data165 = data108.units;
+if(_errs430 === errors){
+if(data109.ask !== undefined){
+let data165 = data109.ask;
 const _errs431 = errors;
-if(true){
-if(isArray(data165)){
-if(data165.length > 256){
-return refuse(validate20, instancePath+path62 + i20+path85, 52);
+if(!isString(data165)){
+return refuse(validate20, instancePath+path63 + i20+path64, 1);
 }
-else {
-var valid90 = true;
-const len24 = data165.length;
-for(let i24=0; i24<len24; i24++){
-let data166 = data165[i24];
-const _errs433 = errors;
-if(true){
-if(isString(data166)){
-if(isLonger(data166, 256)){
-return refuse(validate20, instancePath+path62 + i20+path86 + i24, 51);
-}
-else {
-if(data166.length < 1){
-return refuse(validate20, instancePath+path62 + i20+path86 + i24, 21);
-}
-}
-}
-else {
-return refuse(validate20, instancePath+path62 + i20+path86 + i24, 1);
-}
-}
-var valid90 = _errs433 === errors;
-if(!valid90){
-break;
-}
-}
-}
-}
-else {
-return refuse(validate20, instancePath+path62 + i20+path85, 14);
-}
+if("health" !== data165){
+return refuse(validate20, instancePath+path63 + i20+path64, 2);
 }
 var valid89 = _errs431 === errors;
 }
@@ -4246,56 +4216,102 @@ else {
 var valid89 = true;
 }
 if(valid89){
-if(data108.withinMs !== undefined){
-let data167 = data108.withinMs;
-const _errs435 = errors;
-if(!(isInteger(data167))){
-return refuse(validate20, instancePath+path62 + i20+path84, 3);
-}
-if(errors === _errs435){
-if(isNumber(data167)){
-if(data167 > 9007199254740991 || isNaN(data167)){
-return refuse(validate20, instancePath+path62 + i20+path84, 4);
+if(data109.units !== undefined){
+let data166 = data109.units;
+const _errs433 = errors;
+if(true){
+if(isArray(data166)){
+if(data166.length > 256){
+return refuse(validate20, instancePath+path63 + i20+path86, 52);
 }
 else {
-if(data167 < 1 || isNaN(data167)){
-return refuse(validate20, instancePath+path62 + i20+path84, 5);
+var valid90 = true;
+const len24 = data166.length;
+for(let i24=0; i24<len24; i24++){
+let data167 = data166[i24];
+const _errs435 = errors;
+if(true){
+if(isString(data167)){
+if(isLonger(data167, 256)){
+return refuse(validate20, instancePath+path63 + i20+path87 + i24, 51);
+}
+else {
+if(data167.length < 1){
+return refuse(validate20, instancePath+path63 + i20+path87 + i24, 21);
+}
+}
+}
+else {
+return refuse(validate20, instancePath+path63 + i20+path87 + i24, 1);
+}
+}
+var valid90 = _errs435 === errors;
+if(!valid90){
+break;
 }
 }
 }
 }
-var valid89 = _errs435 === errors;
+else {
+return refuse(validate20, instancePath+path63 + i20+path86, 14);
+}
+}
+var valid89 = _errs433 === errors;
 }
 else {
 var valid89 = true;
 }
 if(valid89){
-let data168 = data108.timeoutMs;
+if(data109.withinMs !== undefined){
+let data168 = data109.withinMs;
 const _errs437 = errors;
 if(!(isInteger(data168))){
-return refuse(validate20, instancePath+path62 + i20+path65, 3);
+return refuse(validate20, instancePath+path63 + i20+path85, 3);
 }
 if(errors === _errs437){
 if(isNumber(data168)){
-if(data168 > 60000 || isNaN(data168)){
-return refuse(validate20, instancePath+path62 + i20+path65, 45);
+if(data168 > 9007199254740991 || isNaN(data168)){
+return refuse(validate20, instancePath+path63 + i20+path85, 4);
 }
 else {
-if(data168 < 100 || isNaN(data168)){
-return refuse(validate20, instancePath+path62 + i20+path65, 46);
+if(data168 < 1 || isNaN(data168)){
+return refuse(validate20, instancePath+path63 + i20+path85, 5);
 }
 }
 }
 }
 var valid89 = _errs437 === errors;
 }
+else {
+var valid89 = true;
+}
+if(valid89){
+let data169 = data109.timeoutMs;
+const _errs439 = errors;
+if(!(isInteger(data169))){
+return refuse(validate20, instancePath+path63 + i20+path66, 3);
+}
+if(errors === _errs439){
+if(isNumber(data169)){
+if(data169 > 60000 || isNaN(data169)){
+return refuse(validate20, instancePath+path63 + i20+path66, 45);
+}
+else {
+if(data169 < 100 || isNaN(data169)){
+return refuse(validate20, instancePath+path63 + i20+path66, 46);
+}
+}
+}
+}
+var valid89 = _errs439 === errors;
+}
 }
 }
 }
 }
 }
 else {
-return refuse(validate20, instancePath+path62 + i20, 18);
+return refuse(validate20, instancePath+path63 + i20, 18);
 }
 }
 if(props1 !== true){
@@ -4303,18 +4319,18 @@ props1 = true;
 }
 }
 else {
-return refuse(validate20, instancePath+path62 + i20, 56);
+return refuse(validate20, instancePath+path63 + i20, 56);
 }
 }
 else {
-return refuse(validate20, instancePath+path62 + i20, 57);
+return refuse(validate20, instancePath+path63 + i20, 57);
 }
 }
 else {
-return refuse(validate20, instancePath+path62 + i20, 18);
+return refuse(validate20, instancePath+path63 + i20, 18);
 }
 }
-var valid53 = _errs269 === errors;
+var valid53 = _errs271 === errors;
 if(!valid53){
 break;
 }
@@ -4323,54 +4339,54 @@ break;
 }
 }
 else {
-return refuse(validate20, instancePath+path61, 14);
+return refuse(validate20, instancePath+path62, 14);
 }
 }
-var valid52 = _errs267 === errors;
+var valid52 = _errs269 === errors;
 }
 else {
 var valid52 = true;
 }
 if(valid52){
 if(data.sealed !== undefined){
-let data169 = data.sealed;
-const _errs439 = errors;
+let data170 = data.sealed;
+const _errs441 = errors;
 if(true){
-if(isArray(data169)){
-if(data169.length > 200){
+if(isArray(data170)){
+if(data170.length > 200){
 return refuse(validate20, instancePath+path20, 23);
 }
 else {
 var valid91 = true;
-const len25 = data169.length;
+const len25 = data170.length;
 for(let i25=0; i25<len25; i25++){
-let data170 = data169[i25];
-const _errs441 = errors;
+let data171 = data170[i25];
+const _errs443 = errors;
 if(true){
-if(isTable(data170)){
+if(isTable(data171)){
 let missing37;
-if((((data170.name === undefined) && (missing37 = "name")) || ((data170.version === undefined) && (missing37 = "version"))) || ((data170.box === undefined) && (missing37 = "box"))){
+if((((data171.name === undefined) && (missing37 = "name")) || ((data171.version === undefined) && (missing37 = "version"))) || ((data171.box === undefined) && (missing37 = "box"))){
 return refuse(validate20, instancePath+path21 + i25, lacking(missing37));
 }
 else {
-const _errs443 = errors;
-for(const key38 in data170){
+const _errs445 = errors;
+for(const key38 in data171){
 if(!(((key38 === "name") || (key38 === "version")) || (key38 === "box"))){
 return refuse(validate20, instancePath+path21 + i25, 0);
 break;
 }
 }
-if(_errs443 === errors){
-if(data170.name !== undefined){
-let data171 = data170.name;
-const _errs444 = errors;
+if(_errs445 === errors){
+if(data171.name !== undefined){
+let data172 = data171.name;
+const _errs446 = errors;
 if(true){
-if(isString(data171)){
-if(!pattern13.test(data171)){
+if(isString(data172)){
+if(!pattern13.test(data172)){
 return refuse(validate20, instancePath+path21 + i25+path22, 24);
 }
 else {
-if(isLonger(data171, 200)){
+if(isLonger(data172, 200)){
 return refuse(validate20, instancePath+path21 + i25+path22, 25);
 }
 }
@@ -4379,47 +4395,47 @@ else {
 return refuse(validate20, instancePath+path21 + i25+path22, 1);
 }
 }
-var valid92 = _errs444 === errors;
-}
-else {
-var valid92 = true;
-}
-if(valid92){
-if(data170.version !== undefined){
-let data172 = data170.version;
-const _errs446 = errors;
-if(!(isInteger(data172))){
-return refuse(validate20, instancePath+path21 + i25+path23, 3);
-}
-if(errors === _errs446){
-if(isNumber(data172)){
-if(data172 > 9007199254740991 || isNaN(data172)){
-return refuse(validate20, instancePath+path21 + i25+path23, 4);
-}
-else {
-if(data172 < 1 || isNaN(data172)){
-return refuse(validate20, instancePath+path21 + i25+path23, 5);
-}
-}
-}
-}
 var valid92 = _errs446 === errors;
 }
 else {
 var valid92 = true;
 }
 if(valid92){
-if(data170.box !== undefined){
-let data173 = data170.box;
+if(data171.version !== undefined){
+let data173 = data171.version;
 const _errs448 = errors;
-if(true){
+if(!(isInteger(data173))){
+return refuse(validate20, instancePath+path21 + i25+path23, 3);
+}
 if(errors === _errs448){
-if(isString(data173)){
-if(!pattern14.test(data173)){
+if(isNumber(data173)){
+if(data173 > 9007199254740991 || isNaN(data173)){
+return refuse(validate20, instancePath+path21 + i25+path23, 4);
+}
+else {
+if(data173 < 1 || isNaN(data173)){
+return refuse(validate20, instancePath+path21 + i25+path23, 5);
+}
+}
+}
+}
+var valid92 = _errs448 === errors;
+}
+else {
+var valid92 = true;
+}
+if(valid92){
+if(data171.box !== undefined){
+let data174 = data171.box;
+const _errs450 = errors;
+if(true){
+if(errors === _errs450){
+if(isString(data174)){
+if(!pattern14.test(data174)){
 return refuse(validate20, instancePath+path21 + i25+path24, 26);
 }
 else {
-if(isLonger(data173, 65536)){
+if(isLonger(data174, 65536)){
 return refuse(validate20, instancePath+path21 + i25+path24, 27);
 }
 }
@@ -4429,7 +4445,7 @@ return refuse(validate20, instancePath+path21 + i25+path24, 1);
 }
 }
 }
-var valid92 = _errs448 === errors;
+var valid92 = _errs450 === errors;
 }
 else {
 var valid92 = true;
@@ -4443,7 +4459,7 @@ else {
 return refuse(validate20, instancePath+path21 + i25, 18);
 }
 }
-var valid91 = _errs441 === errors;
+var valid91 = _errs443 === errors;
 if(!valid91){
 break;
 }
@@ -4454,7 +4470,7 @@ else {
 return refuse(validate20, instancePath+path20, 14);
 }
 }
-var valid52 = _errs439 === errors;
+var valid52 = _errs441 === errors;
 }
 else {
 var valid52 = true;
@@ -4474,7 +4490,7 @@ props0 = true;
 }
 }
 else if(tag0 === "command"){
-const _errs450 = errors;
+const _errs452 = errors;
 if(true){
 if(isTable(data)){
 let missing38;
@@ -4482,46 +4498,22 @@ if((((((data.type === undefined) && (missing38 = "type")) || ((data.command === 
 return refuse(validate20, instancePath, lacking(missing38));
 }
 else {
-const _errs452 = errors;
+const _errs454 = errors;
 for(const key39 in data){
 if(!(((((((key39 === "type") || (key39 === "command")) || (key39 === "argv")) || (key39 === "tty")) || (key39 === "timeoutMs")) || (key39 === "interactive")) || (key39 === "window"))){
 return refuse(validate20, instancePath, 0);
 break;
 }
 }
-if(_errs452 === errors){
+if(_errs454 === errors){
 if(data.type !== undefined){
-let data174 = data.type;
-const _errs453 = errors;
-if(!isString(data174)){
+let data175 = data.type;
+const _errs455 = errors;
+if(!isString(data175)){
 return refuse(validate20, instancePath+path0, 1);
 }
-if("command" !== data174){
+if("command" !== data175){
 return refuse(validate20, instancePath+path0, 2);
-}
-var valid94 = _errs453 === errors;
-}
-else {
-var valid94 = true;
-}
-if(valid94){
-if(data.command !== undefined){
-let data175 = data.command;
-const _errs455 = errors;
-if(true){
-if(isString(data175)){
-if(isLonger(data175, 64)){
-return refuse(validate20, instancePath+path87, 20);
-}
-else {
-if(data175.length < 1){
-return refuse(validate20, instancePath+path87, 21);
-}
-}
-}
-else {
-return refuse(validate20, instancePath+path87, 1);
-}
 }
 var valid94 = _errs455 === errors;
 }
@@ -4529,44 +4521,22 @@ else {
 var valid94 = true;
 }
 if(valid94){
-if(data.argv !== undefined){
-let data176 = data.argv;
+if(data.command !== undefined){
+let data176 = data.command;
 const _errs457 = errors;
 if(true){
-if(isArray(data176)){
-if(data176.length > 256){
-return refuse(validate20, instancePath+path74, 52);
+if(isString(data176)){
+if(isLonger(data176, 64)){
+return refuse(validate20, instancePath+path88, 20);
 }
 else {
 if(data176.length < 1){
-return refuse(validate20, instancePath+path74, 42);
-}
-else {
-var valid95 = true;
-const len26 = data176.length;
-for(let i26=0; i26<len26; i26++){
-let data177 = data176[i26];
-const _errs459 = errors;
-if(true){
-if(isString(data177)){
-if(isLonger(data177, 65536)){
-return refuse(validate20, instancePath+path75 + i26, 27);
-}
-}
-else {
-return refuse(validate20, instancePath+path75 + i26, 1);
-}
-}
-var valid95 = _errs459 === errors;
-if(!valid95){
-break;
-}
-}
+return refuse(validate20, instancePath+path88, 21);
 }
 }
 }
 else {
-return refuse(validate20, instancePath+path74, 14);
+return refuse(validate20, instancePath+path88, 1);
 }
 }
 var valid94 = _errs457 === errors;
@@ -4575,34 +4545,56 @@ else {
 var valid94 = true;
 }
 if(valid94){
-if(data.tty !== undefined){
-const _errs461 = errors;
-if(typeof data.tty !== "boolean"){
-return refuse(validate20, instancePath+path88, 28);
+if(data.argv !== undefined){
+let data177 = data.argv;
+const _errs459 = errors;
+if(true){
+if(isArray(data177)){
+if(data177.length > 256){
+return refuse(validate20, instancePath+path75, 52);
 }
-var valid94 = _errs461 === errors;
+else {
+if(data177.length < 1){
+return refuse(validate20, instancePath+path75, 42);
+}
+else {
+var valid95 = true;
+const len26 = data177.length;
+for(let i26=0; i26<len26; i26++){
+let data178 = data177[i26];
+const _errs461 = errors;
+if(true){
+if(isString(data178)){
+if(isLonger(data178, 65536)){
+return refuse(validate20, instancePath+path76 + i26, 27);
+}
+}
+else {
+return refuse(validate20, instancePath+path76 + i26, 1);
+}
+}
+var valid95 = _errs461 === errors;
+if(!valid95){
+break;
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+path75, 14);
+}
+}
+var valid94 = _errs459 === errors;
 }
 else {
 var valid94 = true;
 }
 if(valid94){
-if(data.timeoutMs !== undefined){
-let data179 = data.timeoutMs;
+if(data.tty !== undefined){
 const _errs463 = errors;
-if(!(isInteger(data179))){
-return refuse(validate20, instancePath+path65, 3);
-}
-if(errors === _errs463){
-if(isNumber(data179)){
-if(data179 > 86400000 || isNaN(data179)){
-return refuse(validate20, instancePath+path65, 58);
-}
-else {
-if(data179 < 1000 || isNaN(data179)){
-return refuse(validate20, instancePath+path65, 16);
-}
-}
-}
+if(typeof data.tty !== "boolean"){
+return refuse(validate20, instancePath+path89, 28);
 }
 var valid94 = _errs463 === errors;
 }
@@ -4610,50 +4602,50 @@ else {
 var valid94 = true;
 }
 if(valid94){
-if(data.interactive !== undefined){
-let data180 = data.interactive;
+if(data.timeoutMs !== undefined){
+let data180 = data.timeoutMs;
 const _errs465 = errors;
-if(true){
-if(isTable(data180)){
-let missing39;
-if(((data180.columns === undefined) && (missing39 = "columns")) || ((data180.rows === undefined) && (missing39 = "rows"))){
-return refuse(validate20, instancePath+path89, lacking(missing39));
+if(!(isInteger(data180))){
+return refuse(validate20, instancePath+path66, 3);
+}
+if(errors === _errs465){
+if(isNumber(data180)){
+if(data180 > 86400000 || isNaN(data180)){
+return refuse(validate20, instancePath+path66, 58);
 }
 else {
+if(data180 < 1000 || isNaN(data180)){
+return refuse(validate20, instancePath+path66, 16);
+}
+}
+}
+}
+var valid94 = _errs465 === errors;
+}
+else {
+var valid94 = true;
+}
+if(valid94){
+if(data.interactive !== undefined){
+let data181 = data.interactive;
 const _errs467 = errors;
-for(const key40 in data180){
+if(true){
+if(isTable(data181)){
+let missing39;
+if(((data181.columns === undefined) && (missing39 = "columns")) || ((data181.rows === undefined) && (missing39 = "rows"))){
+return refuse(validate20, instancePath+path90, lacking(missing39));
+}
+else {
+const _errs469 = errors;
+for(const key40 in data181){
 if(!((key40 === "columns") || (key40 === "rows"))){
-return refuse(validate20, instancePath+path89, 0);
+return refuse(validate20, instancePath+path90, 0);
 break;
 }
 }
-if(_errs467 === errors){
-if(data180.columns !== undefined){
-let data181 = data180.columns;
-const _errs468 = errors;
-if(!(isInteger(data181))){
-return refuse(validate20, instancePath+path90, 3);
-}
-if(errors === _errs468){
-if(isNumber(data181)){
-if(data181 > 1000 || isNaN(data181)){
-return refuse(validate20, instancePath+path90, 55);
-}
-else {
-if(data181 < 1 || isNaN(data181)){
-return refuse(validate20, instancePath+path90, 5);
-}
-}
-}
-}
-var valid96 = _errs468 === errors;
-}
-else {
-var valid96 = true;
-}
-if(valid96){
-if(data180.rows !== undefined){
-let data182 = data180.rows;
+if(_errs469 === errors){
+if(data181.columns !== undefined){
+let data182 = data181.columns;
 const _errs470 = errors;
 if(!(isInteger(data182))){
 return refuse(validate20, instancePath+path91, 3);
@@ -4675,30 +4667,17 @@ var valid96 = _errs470 === errors;
 else {
 var valid96 = true;
 }
-}
-}
-}
-}
-else {
-return refuse(validate20, instancePath+path89, 18);
-}
-}
-var valid94 = _errs465 === errors;
-}
-else {
-var valid94 = true;
-}
-if(valid94){
-if(data.window !== undefined){
-let data183 = data.window;
+if(valid96){
+if(data181.rows !== undefined){
+let data183 = data181.rows;
 const _errs472 = errors;
 if(!(isInteger(data183))){
 return refuse(validate20, instancePath+path92, 3);
 }
 if(errors === _errs472){
 if(isNumber(data183)){
-if(data183 > 9007199254740991 || isNaN(data183)){
-return refuse(validate20, instancePath+path92, 4);
+if(data183 > 1000 || isNaN(data183)){
+return refuse(validate20, instancePath+path92, 55);
 }
 else {
 if(data183 < 1 || isNaN(data183)){
@@ -4707,7 +4686,44 @@ return refuse(validate20, instancePath+path92, 5);
 }
 }
 }
-var valid94 = _errs472 === errors;
+var valid96 = _errs472 === errors;
+}
+else {
+var valid96 = true;
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+path90, 18);
+}
+}
+var valid94 = _errs467 === errors;
+}
+else {
+var valid94 = true;
+}
+if(valid94){
+if(data.window !== undefined){
+let data184 = data.window;
+const _errs474 = errors;
+if(!(isInteger(data184))){
+return refuse(validate20, instancePath+path93, 3);
+}
+if(errors === _errs474){
+if(isNumber(data184)){
+if(data184 > 9007199254740991 || isNaN(data184)){
+return refuse(validate20, instancePath+path93, 4);
+}
+else {
+if(data184 < 1 || isNaN(data184)){
+return refuse(validate20, instancePath+path93, 5);
+}
+}
+}
+}
+var valid94 = _errs474 === errors;
 }
 else {
 var valid94 = true;
@@ -4730,7 +4746,7 @@ props0 = true;
 }
 }
 else if(tag0 === "outputRead"){
-const _errs474 = errors;
+const _errs476 = errors;
 if(true){
 if(isTable(data)){
 let missing40;
@@ -4738,46 +4754,22 @@ if(((((data.type === undefined) && (missing40 = "type")) || ((data.command === u
 return refuse(validate20, instancePath, lacking(missing40));
 }
 else {
-const _errs476 = errors;
+const _errs478 = errors;
 for(const key41 in data){
 if(!((((key41 === "type") || (key41 === "command")) || (key41 === "stream")) || (key41 === "bytes"))){
 return refuse(validate20, instancePath, 0);
 break;
 }
 }
-if(_errs476 === errors){
+if(_errs478 === errors){
 if(data.type !== undefined){
-let data184 = data.type;
-const _errs477 = errors;
-if(!isString(data184)){
+let data185 = data.type;
+const _errs479 = errors;
+if(!isString(data185)){
 return refuse(validate20, instancePath+path0, 1);
 }
-if("outputRead" !== data184){
+if("outputRead" !== data185){
 return refuse(validate20, instancePath+path0, 2);
-}
-var valid98 = _errs477 === errors;
-}
-else {
-var valid98 = true;
-}
-if(valid98){
-if(data.command !== undefined){
-let data185 = data.command;
-const _errs479 = errors;
-if(true){
-if(isString(data185)){
-if(isLonger(data185, 64)){
-return refuse(validate20, instancePath+path87, 20);
-}
-else {
-if(data185.length < 1){
-return refuse(validate20, instancePath+path87, 21);
-}
-}
-}
-else {
-return refuse(validate20, instancePath+path87, 1);
-}
 }
 var valid98 = _errs479 === errors;
 }
@@ -4785,14 +4777,23 @@ else {
 var valid98 = true;
 }
 if(valid98){
-if(data.stream !== undefined){
-let data186 = data.stream;
+if(data.command !== undefined){
+let data186 = data.command;
 const _errs481 = errors;
-if(!isString(data186)){
-return refuse(validate20, instancePath+path93, 1);
+if(true){
+if(isString(data186)){
+if(isLonger(data186, 64)){
+return refuse(validate20, instancePath+path88, 20);
 }
-if(!(((data186 === "stdout") || (data186 === "stderr")) || (data186 === "terminal"))){
-return refuse(validate20, instancePath+path93, 50);
+else {
+if(data186.length < 1){
+return refuse(validate20, instancePath+path88, 21);
+}
+}
+}
+else {
+return refuse(validate20, instancePath+path88, 1);
+}
 }
 var valid98 = _errs481 === errors;
 }
@@ -4800,25 +4801,40 @@ else {
 var valid98 = true;
 }
 if(valid98){
-if(data.bytes !== undefined){
-let data187 = data.bytes;
+if(data.stream !== undefined){
+let data187 = data.stream;
 const _errs483 = errors;
-if(!(isInteger(data187))){
-return refuse(validate20, instancePath+path94, 3);
+if(!isString(data187)){
+return refuse(validate20, instancePath+path94, 1);
 }
-if(errors === _errs483){
-if(isNumber(data187)){
-if(data187 > 9007199254740991 || isNaN(data187)){
-return refuse(validate20, instancePath+path94, 4);
-}
-else {
-if(data187 < 0 || isNaN(data187)){
-return refuse(validate20, instancePath+path94, 7);
-}
-}
-}
+if(!(((data187 === "stdout") || (data187 === "stderr")) || (data187 === "terminal"))){
+return refuse(validate20, instancePath+path94, 50);
 }
 var valid98 = _errs483 === errors;
+}
+else {
+var valid98 = true;
+}
+if(valid98){
+if(data.bytes !== undefined){
+let data188 = data.bytes;
+const _errs485 = errors;
+if(!(isInteger(data188))){
+return refuse(validate20, instancePath+path95, 3);
+}
+if(errors === _errs485){
+if(isNumber(data188)){
+if(data188 > 9007199254740991 || isNaN(data188)){
+return refuse(validate20, instancePath+path95, 4);
+}
+else {
+if(data188 < 0 || isNaN(data188)){
+return refuse(validate20, instancePath+path95, 7);
+}
+}
+}
+}
+var valid98 = _errs485 === errors;
 }
 else {
 var valid98 = true;
@@ -4838,7 +4854,7 @@ props0 = true;
 }
 }
 else if(tag0 === "type"){
-const _errs485 = errors;
+const _errs487 = errors;
 if(true){
 if(isTable(data)){
 let missing41;
@@ -4846,46 +4862,22 @@ if(((((data.type === undefined) && (missing41 = "type")) || ((data.command === u
 return refuse(validate20, instancePath, lacking(missing41));
 }
 else {
-const _errs487 = errors;
+const _errs489 = errors;
 for(const key42 in data){
 if(!(((((key42 === "type") || (key42 === "command")) || (key42 === "at")) || (key42 === "bytes")) || (key42 === "last"))){
 return refuse(validate20, instancePath, 0);
 break;
 }
 }
-if(_errs487 === errors){
+if(_errs489 === errors){
 if(data.type !== undefined){
-let data188 = data.type;
-const _errs488 = errors;
-if(!isString(data188)){
+let data189 = data.type;
+const _errs490 = errors;
+if(!isString(data189)){
 return refuse(validate20, instancePath+path0, 1);
 }
-if("type" !== data188){
+if("type" !== data189){
 return refuse(validate20, instancePath+path0, 2);
-}
-var valid100 = _errs488 === errors;
-}
-else {
-var valid100 = true;
-}
-if(valid100){
-if(data.command !== undefined){
-let data189 = data.command;
-const _errs490 = errors;
-if(true){
-if(isString(data189)){
-if(isLonger(data189, 64)){
-return refuse(validate20, instancePath+path87, 20);
-}
-else {
-if(data189.length < 1){
-return refuse(validate20, instancePath+path87, 21);
-}
-}
-}
-else {
-return refuse(validate20, instancePath+path87, 1);
-}
 }
 var valid100 = _errs490 === errors;
 }
@@ -4893,22 +4885,22 @@ else {
 var valid100 = true;
 }
 if(valid100){
-if(data.at !== undefined){
-let data190 = data.at;
+if(data.command !== undefined){
+let data190 = data.command;
 const _errs492 = errors;
-if(!(isInteger(data190))){
-return refuse(validate20, instancePath+path95, 3);
-}
-if(errors === _errs492){
-if(isNumber(data190)){
-if(data190 > 9007199254740991 || isNaN(data190)){
-return refuse(validate20, instancePath+path95, 4);
+if(true){
+if(isString(data190)){
+if(isLonger(data190, 64)){
+return refuse(validate20, instancePath+path88, 20);
 }
 else {
-if(data190 < 0 || isNaN(data190)){
-return refuse(validate20, instancePath+path95, 7);
+if(data190.length < 1){
+return refuse(validate20, instancePath+path88, 21);
 }
 }
+}
+else {
+return refuse(validate20, instancePath+path88, 1);
 }
 }
 var valid100 = _errs492 === errors;
@@ -4917,23 +4909,21 @@ else {
 var valid100 = true;
 }
 if(valid100){
-if(data.bytes !== undefined){
-let data191 = data.bytes;
+if(data.at !== undefined){
+let data191 = data.at;
 const _errs494 = errors;
-if(true){
+if(!(isInteger(data191))){
+return refuse(validate20, instancePath+path96, 3);
+}
 if(errors === _errs494){
-if(isString(data191)){
-if(!pattern14.test(data191)){
-return refuse(validate20, instancePath+path94, 26);
+if(isNumber(data191)){
+if(data191 > 9007199254740991 || isNaN(data191)){
+return refuse(validate20, instancePath+path96, 4);
 }
 else {
-if(isLonger(data191, 21848)){
-return refuse(validate20, instancePath+path94, 59);
+if(data191 < 0 || isNaN(data191)){
+return refuse(validate20, instancePath+path96, 7);
 }
-}
-}
-else {
-return refuse(validate20, instancePath+path94, 1);
 }
 }
 }
@@ -4943,16 +4933,42 @@ else {
 var valid100 = true;
 }
 if(valid100){
-if(data.last !== undefined){
-let data192 = data.last;
+if(data.bytes !== undefined){
+let data192 = data.bytes;
 const _errs496 = errors;
-if(typeof data192 !== "boolean"){
-return refuse(validate20, instancePath+path96, 28);
+if(true){
+if(errors === _errs496){
+if(isString(data192)){
+if(!pattern14.test(data192)){
+return refuse(validate20, instancePath+path95, 26);
 }
-if(true !== data192){
-return refuse(validate20, instancePath+path96, 2);
+else {
+if(isLonger(data192, 21848)){
+return refuse(validate20, instancePath+path95, 59);
+}
+}
+}
+else {
+return refuse(validate20, instancePath+path95, 1);
+}
+}
 }
 var valid100 = _errs496 === errors;
+}
+else {
+var valid100 = true;
+}
+if(valid100){
+if(data.last !== undefined){
+let data193 = data.last;
+const _errs498 = errors;
+if(typeof data193 !== "boolean"){
+return refuse(validate20, instancePath+path97, 28);
+}
+if(true !== data193){
+return refuse(validate20, instancePath+path97, 2);
+}
+var valid100 = _errs498 === errors;
 }
 else {
 var valid100 = true;
@@ -4973,7 +4989,7 @@ props0 = true;
 }
 }
 else if(tag0 === "resize"){
-const _errs498 = errors;
+const _errs500 = errors;
 if(true){
 if(isTable(data)){
 let missing42;
@@ -4981,46 +4997,22 @@ if((((data.type === undefined) && (missing42 = "type")) || ((data.command === un
 return refuse(validate20, instancePath, lacking(missing42));
 }
 else {
-const _errs500 = errors;
+const _errs502 = errors;
 for(const key43 in data){
 if(!(((key43 === "type") || (key43 === "command")) || (key43 === "size"))){
 return refuse(validate20, instancePath, 0);
 break;
 }
 }
-if(_errs500 === errors){
+if(_errs502 === errors){
 if(data.type !== undefined){
-let data193 = data.type;
-const _errs501 = errors;
-if(!isString(data193)){
+let data194 = data.type;
+const _errs503 = errors;
+if(!isString(data194)){
 return refuse(validate20, instancePath+path0, 1);
 }
-if("resize" !== data193){
+if("resize" !== data194){
 return refuse(validate20, instancePath+path0, 2);
-}
-var valid102 = _errs501 === errors;
-}
-else {
-var valid102 = true;
-}
-if(valid102){
-if(data.command !== undefined){
-let data194 = data.command;
-const _errs503 = errors;
-if(true){
-if(isString(data194)){
-if(isLonger(data194, 64)){
-return refuse(validate20, instancePath+path87, 20);
-}
-else {
-if(data194.length < 1){
-return refuse(validate20, instancePath+path87, 21);
-}
-}
-}
-else {
-return refuse(validate20, instancePath+path87, 1);
-}
 }
 var valid102 = _errs503 === errors;
 }
@@ -5028,50 +5020,50 @@ else {
 var valid102 = true;
 }
 if(valid102){
-if(data.size !== undefined){
-let data195 = data.size;
+if(data.command !== undefined){
+let data195 = data.command;
 const _errs505 = errors;
 if(true){
-if(isTable(data195)){
-let missing43;
-if(((data195.columns === undefined) && (missing43 = "columns")) || ((data195.rows === undefined) && (missing43 = "rows"))){
-return refuse(validate20, instancePath+path97, lacking(missing43));
+if(isString(data195)){
+if(isLonger(data195, 64)){
+return refuse(validate20, instancePath+path88, 20);
 }
 else {
+if(data195.length < 1){
+return refuse(validate20, instancePath+path88, 21);
+}
+}
+}
+else {
+return refuse(validate20, instancePath+path88, 1);
+}
+}
+var valid102 = _errs505 === errors;
+}
+else {
+var valid102 = true;
+}
+if(valid102){
+if(data.size !== undefined){
+let data196 = data.size;
 const _errs507 = errors;
-for(const key44 in data195){
+if(true){
+if(isTable(data196)){
+let missing43;
+if(((data196.columns === undefined) && (missing43 = "columns")) || ((data196.rows === undefined) && (missing43 = "rows"))){
+return refuse(validate20, instancePath+path98, lacking(missing43));
+}
+else {
+const _errs509 = errors;
+for(const key44 in data196){
 if(!((key44 === "columns") || (key44 === "rows"))){
-return refuse(validate20, instancePath+path97, 0);
+return refuse(validate20, instancePath+path98, 0);
 break;
 }
 }
-if(_errs507 === errors){
-if(data195.columns !== undefined){
-let data196 = data195.columns;
-const _errs508 = errors;
-if(!(isInteger(data196))){
-return refuse(validate20, instancePath+path98, 3);
-}
-if(errors === _errs508){
-if(isNumber(data196)){
-if(data196 > 1000 || isNaN(data196)){
-return refuse(validate20, instancePath+path98, 55);
-}
-else {
-if(data196 < 1 || isNaN(data196)){
-return refuse(validate20, instancePath+path98, 5);
-}
-}
-}
-}
-var valid103 = _errs508 === errors;
-}
-else {
-var valid103 = true;
-}
-if(valid103){
-if(data195.rows !== undefined){
-let data197 = data195.rows;
+if(_errs509 === errors){
+if(data196.columns !== undefined){
+let data197 = data196.columns;
 const _errs510 = errors;
 if(!(isInteger(data197))){
 return refuse(validate20, instancePath+path99, 3);
@@ -5093,15 +5085,39 @@ var valid103 = _errs510 === errors;
 else {
 var valid103 = true;
 }
+if(valid103){
+if(data196.rows !== undefined){
+let data198 = data196.rows;
+const _errs512 = errors;
+if(!(isInteger(data198))){
+return refuse(validate20, instancePath+path100, 3);
+}
+if(errors === _errs512){
+if(isNumber(data198)){
+if(data198 > 1000 || isNaN(data198)){
+return refuse(validate20, instancePath+path100, 55);
+}
+else {
+if(data198 < 1 || isNaN(data198)){
+return refuse(validate20, instancePath+path100, 5);
+}
+}
+}
+}
+var valid103 = _errs512 === errors;
+}
+else {
+var valid103 = true;
+}
 }
 }
 }
 }
 else {
-return refuse(validate20, instancePath+path97, 18);
+return refuse(validate20, instancePath+path98, 18);
 }
 }
-var valid102 = _errs505 === errors;
+var valid102 = _errs507 === errors;
 }
 else {
 var valid102 = true;
@@ -5120,7 +5136,7 @@ props0 = true;
 }
 }
 else if(tag0 === "hangUp"){
-const _errs512 = errors;
+const _errs514 = errors;
 if(true){
 if(isTable(data)){
 let missing44;
@@ -5128,48 +5144,48 @@ if(((data.type === undefined) && (missing44 = "type")) || ((data.command === und
 return refuse(validate20, instancePath, lacking(missing44));
 }
 else {
-const _errs514 = errors;
+const _errs516 = errors;
 for(const key45 in data){
 if(!((key45 === "type") || (key45 === "command"))){
 return refuse(validate20, instancePath, 0);
 break;
 }
 }
-if(_errs514 === errors){
+if(_errs516 === errors){
 if(data.type !== undefined){
-let data198 = data.type;
-const _errs515 = errors;
-if(!isString(data198)){
+let data199 = data.type;
+const _errs517 = errors;
+if(!isString(data199)){
 return refuse(validate20, instancePath+path0, 1);
 }
-if("hangUp" !== data198){
+if("hangUp" !== data199){
 return refuse(validate20, instancePath+path0, 2);
 }
-var valid105 = _errs515 === errors;
+var valid105 = _errs517 === errors;
 }
 else {
 var valid105 = true;
 }
 if(valid105){
 if(data.command !== undefined){
-let data199 = data.command;
-const _errs517 = errors;
+let data200 = data.command;
+const _errs519 = errors;
 if(true){
-if(isString(data199)){
-if(isLonger(data199, 64)){
-return refuse(validate20, instancePath+path87, 20);
+if(isString(data200)){
+if(isLonger(data200, 64)){
+return refuse(validate20, instancePath+path88, 20);
 }
 else {
-if(data199.length < 1){
-return refuse(validate20, instancePath+path87, 21);
+if(data200.length < 1){
+return refuse(validate20, instancePath+path88, 21);
 }
 }
 }
 else {
-return refuse(validate20, instancePath+path87, 1);
+return refuse(validate20, instancePath+path88, 1);
 }
 }
-var valid105 = _errs517 === errors;
+var valid105 = _errs519 === errors;
 }
 else {
 var valid105 = true;
@@ -5187,7 +5203,7 @@ props0 = true;
 }
 }
 else if(tag0 === "exchange"){
-const _errs519 = errors;
+const _errs521 = errors;
 if(true){
 if(isTable(data)){
 let missing45;
@@ -5195,39 +5211,39 @@ if((((((data.type === undefined) && (missing45 = "type")) || ((data.id === undef
 return refuse(validate20, instancePath, lacking(missing45));
 }
 else {
-const _errs521 = errors;
+const _errs523 = errors;
 for(const key46 in data){
 if(!(((((key46 === "type") || (key46 === "id")) || (key46 === "worker")) || (key46 === "body")) || (key46 === "start"))){
 return refuse(validate20, instancePath, 0);
 break;
 }
 }
-if(_errs521 === errors){
+if(_errs523 === errors){
 if(data.type !== undefined){
-let data200 = data.type;
-const _errs522 = errors;
-if(!isString(data200)){
+let data201 = data.type;
+const _errs524 = errors;
+if(!isString(data201)){
 return refuse(validate20, instancePath+path0, 1);
 }
-if("exchange" !== data200){
+if("exchange" !== data201){
 return refuse(validate20, instancePath+path0, 2);
 }
-var valid107 = _errs522 === errors;
+var valid107 = _errs524 === errors;
 }
 else {
 var valid107 = true;
 }
 if(valid107){
 if(data.id !== undefined){
-let data201 = data.id;
-const _errs524 = errors;
+let data202 = data.id;
+const _errs526 = errors;
 if(true){
-if(isString(data201)){
-if(isLonger(data201, 64)){
+if(isString(data202)){
+if(isLonger(data202, 64)){
 return refuse(validate20, instancePath+path17, 20);
 }
 else {
-if(data201.length < 1){
+if(data202.length < 1){
 return refuse(validate20, instancePath+path17, 21);
 }
 }
@@ -5236,35 +5252,24 @@ else {
 return refuse(validate20, instancePath+path17, 1);
 }
 }
-var valid107 = _errs524 === errors;
-}
-else {
-var valid107 = true;
-}
-if(valid107){
-if(data.worker !== undefined){
-let data202 = data.worker;
-const _errs526 = errors;
-if(true){
-if(isString(data202)){
-if(!pattern34.test(data202)){
-return refuse(validate20, instancePath+path100, 60);
-}
-}
-else {
-return refuse(validate20, instancePath+path100, 1);
-}
-}
 var valid107 = _errs526 === errors;
 }
 else {
 var valid107 = true;
 }
 if(valid107){
-if(data.body !== undefined){
+if(data.worker !== undefined){
+let data203 = data.worker;
 const _errs528 = errors;
-if(typeof data.body !== "string"){
-return refuse(validate20, instancePath+"/body", 1);
+if(true){
+if(isString(data203)){
+if(!pattern34.test(data203)){
+return refuse(validate20, instancePath+path101, 60);
+}
+}
+else {
+return refuse(validate20, instancePath+path101, 1);
+}
 }
 var valid107 = _errs528 === errors;
 }
@@ -5272,12 +5277,23 @@ else {
 var valid107 = true;
 }
 if(valid107){
-if(data.start !== undefined){
+if(data.body !== undefined){
 const _errs530 = errors;
-if(typeof data.start !== "boolean"){
-return refuse(validate20, instancePath+path101, 28);
+if(typeof data.body !== "string"){
+return refuse(validate20, instancePath+"/body", 1);
 }
 var valid107 = _errs530 === errors;
+}
+else {
+var valid107 = true;
+}
+if(valid107){
+if(data.start !== undefined){
+const _errs532 = errors;
+if(typeof data.start !== "boolean"){
+return refuse(validate20, instancePath+path102, 28);
+}
+var valid107 = _errs532 === errors;
 }
 else {
 var valid107 = true;
@@ -5298,7 +5314,7 @@ props0 = true;
 }
 }
 else if(tag0 === "gather"){
-const _errs532 = errors;
+const _errs534 = errors;
 if(true){
 if(isTable(data)){
 let missing46;
@@ -5306,20 +5322,20 @@ if((data.type === undefined) && (missing46 = "type")){
 return refuse(validate20, instancePath, lacking(missing46));
 }
 else {
-const _errs534 = errors;
+const _errs536 = errors;
 for(const key47 in data){
 if(!(key47 === "type")){
 return refuse(validate20, instancePath, 0);
 break;
 }
 }
-if(_errs534 === errors){
+if(_errs536 === errors){
 if(data.type !== undefined){
-let data205 = data.type;
-if(!isString(data205)){
+let data206 = data.type;
+if(!isString(data206)){
 return refuse(validate20, instancePath+path0, 1);
 }
-if("gather" !== data205){
+if("gather" !== data206){
 return refuse(validate20, instancePath+path0, 2);
 }
 }
@@ -5335,7 +5351,7 @@ props0 = true;
 }
 }
 else if(tag0 === "outputHeld"){
-const _errs537 = errors;
+const _errs539 = errors;
 if(true){
 if(isTable(data)){
 let missing47;
@@ -5343,46 +5359,22 @@ if(((((data.type === undefined) && (missing47 = "type")) || ((data.of === undefi
 return refuse(validate20, instancePath, lacking(missing47));
 }
 else {
-const _errs539 = errors;
+const _errs541 = errors;
 for(const key48 in data){
 if(!((((key48 === "type") || (key48 === "of")) || (key48 === "stream")) || (key48 === "bytes"))){
 return refuse(validate20, instancePath, 0);
 break;
 }
 }
-if(_errs539 === errors){
+if(_errs541 === errors){
 if(data.type !== undefined){
-let data206 = data.type;
-const _errs540 = errors;
-if(!isString(data206)){
+let data207 = data.type;
+const _errs542 = errors;
+if(!isString(data207)){
 return refuse(validate20, instancePath+path0, 1);
 }
-if("outputHeld" !== data206){
+if("outputHeld" !== data207){
 return refuse(validate20, instancePath+path0, 2);
-}
-var valid111 = _errs540 === errors;
-}
-else {
-var valid111 = true;
-}
-if(valid111){
-if(data.of !== undefined){
-let data207 = data.of;
-const _errs542 = errors;
-if(true){
-if(isString(data207)){
-if(isLonger(data207, 400)){
-return refuse(validate20, instancePath+path102, 61);
-}
-else {
-if(data207.length < 1){
-return refuse(validate20, instancePath+path102, 21);
-}
-}
-}
-else {
-return refuse(validate20, instancePath+path102, 1);
-}
 }
 var valid111 = _errs542 === errors;
 }
@@ -5390,14 +5382,23 @@ else {
 var valid111 = true;
 }
 if(valid111){
-if(data.stream !== undefined){
-let data208 = data.stream;
+if(data.of !== undefined){
+let data208 = data.of;
 const _errs544 = errors;
-if(!isString(data208)){
-return refuse(validate20, instancePath+path93, 1);
+if(true){
+if(isString(data208)){
+if(isLonger(data208, 400)){
+return refuse(validate20, instancePath+path103, 61);
 }
-if(!(((data208 === "stdout") || (data208 === "stderr")) || (data208 === "terminal"))){
-return refuse(validate20, instancePath+path93, 50);
+else {
+if(data208.length < 1){
+return refuse(validate20, instancePath+path103, 21);
+}
+}
+}
+else {
+return refuse(validate20, instancePath+path103, 1);
+}
 }
 var valid111 = _errs544 === errors;
 }
@@ -5405,25 +5406,40 @@ else {
 var valid111 = true;
 }
 if(valid111){
-if(data.bytes !== undefined){
-let data209 = data.bytes;
+if(data.stream !== undefined){
+let data209 = data.stream;
 const _errs546 = errors;
-if(!(isInteger(data209))){
-return refuse(validate20, instancePath+path94, 3);
+if(!isString(data209)){
+return refuse(validate20, instancePath+path94, 1);
 }
-if(errors === _errs546){
-if(isNumber(data209)){
-if(data209 > 9007199254740991 || isNaN(data209)){
-return refuse(validate20, instancePath+path94, 4);
-}
-else {
-if(data209 < 0 || isNaN(data209)){
-return refuse(validate20, instancePath+path94, 7);
-}
-}
-}
+if(!(((data209 === "stdout") || (data209 === "stderr")) || (data209 === "terminal"))){
+return refuse(validate20, instancePath+path94, 50);
 }
 var valid111 = _errs546 === errors;
+}
+else {
+var valid111 = true;
+}
+if(valid111){
+if(data.bytes !== undefined){
+let data210 = data.bytes;
+const _errs548 = errors;
+if(!(isInteger(data210))){
+return refuse(validate20, instancePath+path95, 3);
+}
+if(errors === _errs548){
+if(isNumber(data210)){
+if(data210 > 9007199254740991 || isNaN(data210)){
+return refuse(validate20, instancePath+path95, 4);
+}
+else {
+if(data210 < 0 || isNaN(data210)){
+return refuse(validate20, instancePath+path95, 7);
+}
+}
+}
+}
+var valid111 = _errs548 === errors;
 }
 else {
 var valid111 = true;
@@ -5443,7 +5459,7 @@ props0 = true;
 }
 }
 else if(tag0 === "certificate"){
-const _errs548 = errors;
+const _errs550 = errors;
 if(true){
 if(isTable(data)){
 let missing48;
@@ -5451,43 +5467,43 @@ if(((data.type === undefined) && (missing48 = "type")) || ((data.certificate ===
 return refuse(validate20, instancePath, lacking(missing48));
 }
 else {
-const _errs550 = errors;
+const _errs552 = errors;
 for(const key49 in data){
 if(!((key49 === "type") || (key49 === "certificate"))){
 return refuse(validate20, instancePath, 0);
 break;
 }
 }
-if(_errs550 === errors){
+if(_errs552 === errors){
 if(data.type !== undefined){
-let data210 = data.type;
-const _errs551 = errors;
-if(!isString(data210)){
+let data211 = data.type;
+const _errs553 = errors;
+if(!isString(data211)){
 return refuse(validate20, instancePath+path0, 1);
 }
-if("certificate" !== data210){
+if("certificate" !== data211){
 return refuse(validate20, instancePath+path0, 2);
 }
-var valid113 = _errs551 === errors;
+var valid113 = _errs553 === errors;
 }
 else {
 var valid113 = true;
 }
 if(valid113){
 if(data.certificate !== undefined){
-let data211 = data.certificate;
-const _errs553 = errors;
+let data212 = data.certificate;
+const _errs555 = errors;
 if(true){
-if(isString(data211)){
-if(isLonger(data211, 8192)){
-return refuse(validate20, instancePath+path103, 62);
+if(isString(data212)){
+if(isLonger(data212, 8192)){
+return refuse(validate20, instancePath+path104, 62);
 }
 }
 else {
-return refuse(validate20, instancePath+path103, 1);
+return refuse(validate20, instancePath+path104, 1);
 }
 }
-var valid113 = _errs553 === errors;
+var valid113 = _errs555 === errors;
 }
 else {
 var valid113 = true;
@@ -5505,7 +5521,7 @@ props0 = true;
 }
 }
 else if(tag0 === "packs"){
-const _errs555 = errors;
+const _errs557 = errors;
 if(true){
 if(isTable(data)){
 let missing49;
@@ -5513,41 +5529,22 @@ if(((((data.type === undefined) && (missing49 = "type")) || ((data.admitted === 
 return refuse(validate20, instancePath, lacking(missing49));
 }
 else {
-const _errs557 = errors;
+const _errs559 = errors;
 for(const key50 in data){
 if(!((((key50 === "type") || (key50 === "admitted")) || (key50 === "signature")) || (key50 === "certificate"))){
 return refuse(validate20, instancePath, 0);
 break;
 }
 }
-if(_errs557 === errors){
+if(_errs559 === errors){
 if(data.type !== undefined){
-let data212 = data.type;
-const _errs558 = errors;
-if(!isString(data212)){
+let data213 = data.type;
+const _errs560 = errors;
+if(!isString(data213)){
 return refuse(validate20, instancePath+path0, 1);
 }
-if("packs" !== data212){
+if("packs" !== data213){
 return refuse(validate20, instancePath+path0, 2);
-}
-var valid115 = _errs558 === errors;
-}
-else {
-var valid115 = true;
-}
-if(valid115){
-if(data.admitted !== undefined){
-let data213 = data.admitted;
-const _errs560 = errors;
-if(true){
-if(isString(data213)){
-if(isLonger(data213, 32768)){
-return refuse(validate20, instancePath+path104, 19);
-}
-}
-else {
-return refuse(validate20, instancePath+path104, 1);
-}
 }
 var valid115 = _errs560 === errors;
 }
@@ -5555,13 +5552,13 @@ else {
 var valid115 = true;
 }
 if(valid115){
-if(data.signature !== undefined){
-let data214 = data.signature;
+if(data.admitted !== undefined){
+let data214 = data.admitted;
 const _errs562 = errors;
 if(true){
 if(isString(data214)){
-if(isLonger(data214, 256)){
-return refuse(validate20, instancePath+path105, 51);
+if(isLonger(data214, 32768)){
+return refuse(validate20, instancePath+path105, 19);
 }
 }
 else {
@@ -5574,20 +5571,39 @@ else {
 var valid115 = true;
 }
 if(valid115){
-if(data.certificate !== undefined){
-let data215 = data.certificate;
+if(data.signature !== undefined){
+let data215 = data.signature;
 const _errs564 = errors;
 if(true){
 if(isString(data215)){
-if(isLonger(data215, 8192)){
-return refuse(validate20, instancePath+path103, 62);
+if(isLonger(data215, 256)){
+return refuse(validate20, instancePath+path106, 51);
 }
 }
 else {
-return refuse(validate20, instancePath+path103, 1);
+return refuse(validate20, instancePath+path106, 1);
 }
 }
 var valid115 = _errs564 === errors;
+}
+else {
+var valid115 = true;
+}
+if(valid115){
+if(data.certificate !== undefined){
+let data216 = data.certificate;
+const _errs566 = errors;
+if(true){
+if(isString(data216)){
+if(isLonger(data216, 8192)){
+return refuse(validate20, instancePath+path104, 62);
+}
+}
+else {
+return refuse(validate20, instancePath+path104, 1);
+}
+}
+var valid115 = _errs566 === errors;
 }
 else {
 var valid115 = true;
@@ -5607,7 +5623,7 @@ props0 = true;
 }
 }
 else if(tag0 === "addresses"){
-const _errs566 = errors;
+const _errs568 = errors;
 if(true){
 if(isTable(data)){
 let missing50;
@@ -5615,50 +5631,50 @@ if((((data.type === undefined) && (missing50 = "type")) || ((data.addresses === 
 return refuse(validate20, instancePath, lacking(missing50));
 }
 else {
-const _errs568 = errors;
+const _errs570 = errors;
 for(const key51 in data){
 if(!(((key51 === "type") || (key51 === "addresses")) || (key51 === "standbys"))){
 return refuse(validate20, instancePath, 0);
 break;
 }
 }
-if(_errs568 === errors){
+if(_errs570 === errors){
 if(data.type !== undefined){
-let data216 = data.type;
-const _errs569 = errors;
-if(!isString(data216)){
+let data217 = data.type;
+const _errs571 = errors;
+if(!isString(data217)){
 return refuse(validate20, instancePath+path0, 1);
 }
-if("addresses" !== data216){
+if("addresses" !== data217){
 return refuse(validate20, instancePath+path0, 2);
 }
-var valid117 = _errs569 === errors;
+var valid117 = _errs571 === errors;
 }
 else {
 var valid117 = true;
 }
 if(valid117){
 if(data.addresses !== undefined){
-let data217 = data.addresses;
-const _errs571 = errors;
+let data218 = data.addresses;
+const _errs573 = errors;
 if(true){
-if(isArray(data217)){
-if(data217.length > 8){
+if(isArray(data218)){
+if(data218.length > 8){
 return refuse(validate20, instancePath+path9, 11);
 }
 else {
 var valid118 = true;
-const len27 = data217.length;
+const len27 = data218.length;
 for(let i27=0; i27<len27; i27++){
-let data218 = data217[i27];
-const _errs573 = errors;
+let data219 = data218[i27];
+const _errs575 = errors;
 if(true){
-if(isString(data218)){
-if(!pattern9.test(data218)){
+if(isString(data219)){
+if(!pattern9.test(data219)){
 return refuse(validate20, instancePath+path10 + i27, 12);
 }
 else {
-if(isLonger(data218, 300)){
+if(isLonger(data219, 300)){
 return refuse(validate20, instancePath+path10 + i27, 13);
 }
 }
@@ -5667,7 +5683,7 @@ else {
 return refuse(validate20, instancePath+path10 + i27, 1);
 }
 }
-var valid118 = _errs573 === errors;
+var valid118 = _errs575 === errors;
 if(!valid118){
 break;
 }
@@ -5678,33 +5694,33 @@ else {
 return refuse(validate20, instancePath+path9, 14);
 }
 }
-var valid117 = _errs571 === errors;
+var valid117 = _errs573 === errors;
 }
 else {
 var valid117 = true;
 }
 if(valid117){
 if(data.standbys !== undefined){
-let data219 = data.standbys;
-const _errs575 = errors;
+let data220 = data.standbys;
+const _errs577 = errors;
 if(true){
-if(isArray(data219)){
-if(data219.length > 8){
+if(isArray(data220)){
+if(data220.length > 8){
 return refuse(validate20, instancePath+path11, 11);
 }
 else {
 var valid119 = true;
-const len28 = data219.length;
+const len28 = data220.length;
 for(let i28=0; i28<len28; i28++){
-let data220 = data219[i28];
-const _errs577 = errors;
+let data221 = data220[i28];
+const _errs579 = errors;
 if(true){
-if(isString(data220)){
-if(!pattern9.test(data220)){
+if(isString(data221)){
+if(!pattern9.test(data221)){
 return refuse(validate20, instancePath+path12 + i28, 12);
 }
 else {
-if(isLonger(data220, 300)){
+if(isLonger(data221, 300)){
 return refuse(validate20, instancePath+path12 + i28, 13);
 }
 }
@@ -5713,7 +5729,7 @@ else {
 return refuse(validate20, instancePath+path12 + i28, 1);
 }
 }
-var valid119 = _errs577 === errors;
+var valid119 = _errs579 === errors;
 if(!valid119){
 break;
 }
@@ -5724,7 +5740,7 @@ else {
 return refuse(validate20, instancePath+path11, 14);
 }
 }
-var valid117 = _errs575 === errors;
+var valid117 = _errs577 === errors;
 }
 else {
 var valid117 = true;
@@ -5743,7 +5759,7 @@ props0 = true;
 }
 }
 else if(tag0 === "restart"){
-const _errs579 = errors;
+const _errs581 = errors;
 if(true){
 if(isTable(data)){
 let missing51;
@@ -5751,20 +5767,20 @@ if((data.type === undefined) && (missing51 = "type")){
 return refuse(validate20, instancePath, lacking(missing51));
 }
 else {
-const _errs581 = errors;
+const _errs583 = errors;
 for(const key52 in data){
 if(!(key52 === "type")){
 return refuse(validate20, instancePath, 0);
 break;
 }
 }
-if(_errs581 === errors){
+if(_errs583 === errors){
 if(data.type !== undefined){
-let data221 = data.type;
-if(!isString(data221)){
+let data222 = data.type;
+if(!isString(data222)){
 return refuse(validate20, instancePath+path0, 1);
 }
-if("restart" !== data221){
+if("restart" !== data222){
 return refuse(validate20, instancePath+path0, 2);
 }
 }
@@ -5780,7 +5796,7 @@ props0 = true;
 }
 }
 else if(tag0 === "goAway"){
-const _errs584 = errors;
+const _errs586 = errors;
 if(true){
 if(isTable(data)){
 let missing52;
@@ -5788,48 +5804,48 @@ if(((data.type === undefined) && (missing52 = "type")) || ((data.spreadMs === un
 return refuse(validate20, instancePath, lacking(missing52));
 }
 else {
-const _errs586 = errors;
+const _errs588 = errors;
 for(const key53 in data){
 if(!((key53 === "type") || (key53 === "spreadMs"))){
 return refuse(validate20, instancePath, 0);
 break;
 }
 }
-if(_errs586 === errors){
+if(_errs588 === errors){
 if(data.type !== undefined){
-let data222 = data.type;
-const _errs587 = errors;
-if(!isString(data222)){
+let data223 = data.type;
+const _errs589 = errors;
+if(!isString(data223)){
 return refuse(validate20, instancePath+path0, 1);
 }
-if("goAway" !== data222){
+if("goAway" !== data223){
 return refuse(validate20, instancePath+path0, 2);
 }
-var valid123 = _errs587 === errors;
+var valid123 = _errs589 === errors;
 }
 else {
 var valid123 = true;
 }
 if(valid123){
 if(data.spreadMs !== undefined){
-let data223 = data.spreadMs;
-const _errs589 = errors;
-if(!(isInteger(data223))){
+let data224 = data.spreadMs;
+const _errs591 = errors;
+if(!(isInteger(data224))){
 return refuse(validate20, instancePath+path14, 3);
 }
-if(errors === _errs589){
-if(isNumber(data223)){
-if(data223 > 600000 || isNaN(data223)){
+if(errors === _errs591){
+if(isNumber(data224)){
+if(data224 > 600000 || isNaN(data224)){
 return refuse(validate20, instancePath+path14, 15);
 }
 else {
-if(data223 < 0 || isNaN(data223)){
+if(data224 < 0 || isNaN(data224)){
 return refuse(validate20, instancePath+path14, 7);
 }
 }
 }
 }
-var valid123 = _errs589 === errors;
+var valid123 = _errs591 === errors;
 }
 else {
 var valid123 = true;
@@ -6013,10 +6029,10 @@ if(data.schema !== undefined){
 let data0 = data.schema;
 const _errs2 = errors;
 if(!isString(data0)){
-return refuse(validate21, instancePath+path106, 1);
+return refuse(validate21, instancePath+path107, 1);
 }
 if("rolecall/catalog/1" !== data0){
-return refuse(validate21, instancePath+path106, 2);
+return refuse(validate21, instancePath+path107, 2);
 }
 var valid0 = _errs2 === errors;
 }
@@ -6049,7 +6065,7 @@ const _errs6 = errors;
 if(true){
 if(isArray(data2)){
 if(data2.length > 8){
-return refuse(validate21, instancePath+path107, 11);
+return refuse(validate21, instancePath+path108, 11);
 }
 else {
 var valid1 = true;
@@ -6060,11 +6076,11 @@ const _errs8 = errors;
 if(true){
 if(isString(data3)){
 if(!pattern11.test(data3)){
-return refuse(validate21, instancePath+path108 + i0, 22);
+return refuse(validate21, instancePath+path109 + i0, 22);
 }
 }
 else {
-return refuse(validate21, instancePath+path108 + i0, 1);
+return refuse(validate21, instancePath+path109 + i0, 1);
 }
 }
 var valid1 = _errs8 === errors;
@@ -6075,7 +6091,7 @@ break;
 }
 }
 else {
-return refuse(validate21, instancePath+path107, 14);
+return refuse(validate21, instancePath+path108, 14);
 }
 }
 var valid0 = _errs6 === errors;
@@ -6093,12 +6109,12 @@ const _errs12 = errors;
 if(true){
 if(isString(data4)){
 if(!pattern39.test(data4)){
-vErrors = noted(vErrors, instancePath+path109, 66);
+vErrors = noted(vErrors, instancePath+path110, 66);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path109, 1);
+vErrors = noted(vErrors, instancePath+path110, 1);
 errors++;
 }
 }
@@ -6106,13 +6122,13 @@ var _valid0 = _errs12 === errors;
 valid2 = valid2 || _valid0;
 const _errs14 = errors;
 if(data4 !== null){
-vErrors = noted(vErrors, instancePath+path109, 9);
+vErrors = noted(vErrors, instancePath+path110, 9);
 errors++;
 }
 var _valid0 = _errs14 === errors;
 valid2 = valid2 || _valid0;
 if(!valid2){
-vErrors = noted(vErrors, instancePath+path109, 10);
+vErrors = noted(vErrors, instancePath+path110, 10);
 errors++;
 validate21.errors = vErrors;
 return false;
@@ -6140,7 +6156,7 @@ const _errs16 = errors;
 if(true){
 if(isArray(data5)){
 if(data5.length > 20000){
-return refuse(validate21, instancePath+path110, 67);
+return refuse(validate21, instancePath+path111, 67);
 }
 else {
 var valid3 = true;
@@ -6152,13 +6168,13 @@ if(true){
 if(isTable(data6)){
 let missing1;
 if(((((data6.kind === undefined) && (missing1 = "kind")) || ((data6.key === undefined) && (missing1 = "key"))) || ((data6.params === undefined) && (missing1 = "params"))) || ((data6.source === undefined) && (missing1 = "source"))){
-return refuse(validate21, instancePath+path111 + i1, lacking(missing1));
+return refuse(validate21, instancePath+path112 + i1, lacking(missing1));
 }
 else {
 const _errs20 = errors;
 for(const key1 in data6){
 if(!(func1.call(schema32.properties.resources.items.properties, key1))){
-return refuse(validate21, instancePath+path111 + i1, 0);
+return refuse(validate21, instancePath+path112 + i1, 0);
 break;
 }
 }
@@ -6169,11 +6185,11 @@ const _errs21 = errors;
 if(true){
 if(isString(data7)){
 if(!pattern40.test(data7)){
-return refuse(validate21, instancePath+path111 + i1+path112, 68);
+return refuse(validate21, instancePath+path112 + i1+path113, 68);
 }
 }
 else {
-return refuse(validate21, instancePath+path111 + i1+path112, 1);
+return refuse(validate21, instancePath+path112 + i1+path113, 1);
 }
 }
 var valid4 = _errs21 === errors;
@@ -6188,16 +6204,16 @@ const _errs23 = errors;
 if(true){
 if(isString(data8)){
 if(isLonger(data8, 4096)){
-return refuse(validate21, instancePath+path111 + i1+path113, 34);
+return refuse(validate21, instancePath+path112 + i1+path114, 34);
 }
 else {
 if(data8.length < 1){
-return refuse(validate21, instancePath+path111 + i1+path113, 21);
+return refuse(validate21, instancePath+path112 + i1+path114, 21);
 }
 }
 }
 else {
-return refuse(validate21, instancePath+path111 + i1+path113, 1);
+return refuse(validate21, instancePath+path112 + i1+path114, 1);
 }
 }
 var valid4 = _errs23 === errors;
@@ -6216,18 +6232,18 @@ const _errs27 = errors;
 if(true){
 if(isString(key2)){
 if(isLonger(key2, 4096)){
-vErrors = noted(vErrors, instancePath+path111 + i1+path114, 34);
+vErrors = noted(vErrors, instancePath+path112 + i1+path115, 34);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path111 + i1+path114, 1);
+vErrors = noted(vErrors, instancePath+path112 + i1+path115, 1);
 errors++;
 }
 }
 var valid5 = _errs27 === errors;
 if(!valid5){
-vErrors = noted(vErrors, instancePath+path111 + i1+path114, 65);
+vErrors = noted(vErrors, instancePath+path112 + i1+path115, 65);
 errors++;
 validate21.errors = vErrors;
 return false;
@@ -6237,7 +6253,7 @@ break;
 if(valid5){
 for(const key3 in data9){
 const _errs30 = errors;
-if(!(validate22(data9[key3], {instancePath:instancePath+path111 + i1+"/params/" + key3.replace(/[~/]/g, escaped)}))){
+if(!(validate22(data9[key3], {instancePath:instancePath+path112 + i1+"/params/" + key3.replace(/[~/]/g, escaped)}))){
 vErrors = vErrors === null ? validate22.errors : vErrors.concat(validate22.errors);
 errors = vErrors.length;
 }
@@ -6249,7 +6265,7 @@ break;
 }
 }
 else {
-return refuse(validate21, instancePath+path111 + i1+path114, 18);
+return refuse(validate21, instancePath+path112 + i1+path115, 18);
 }
 }
 var valid4 = _errs25 === errors;
@@ -6262,10 +6278,10 @@ if(data6.remove !== undefined){
 let data11 = data6.remove;
 const _errs31 = errors;
 if(!isString(data11)){
-return refuse(validate21, instancePath+path111 + i1+path115, 1);
+return refuse(validate21, instancePath+path112 + i1+path116, 1);
 }
 if(!(((data11 === "always") || (data11 === "keep")) || (data11 === "made"))){
-return refuse(validate21, instancePath+path111 + i1+path115, 50);
+return refuse(validate21, instancePath+path112 + i1+path116, 50);
 }
 var valid4 = _errs31 === errors;
 }
@@ -6277,10 +6293,10 @@ if(data6.parallel !== undefined){
 let data12 = data6.parallel;
 const _errs33 = errors;
 if(!isString(data12)){
-return refuse(validate21, instancePath+path111 + i1+path116, 1);
+return refuse(validate21, instancePath+path112 + i1+path117, 1);
 }
 if(!((data12 === "first") || (data12 === "next"))){
-return refuse(validate21, instancePath+path111 + i1+path116, 50);
+return refuse(validate21, instancePath+path112 + i1+path117, 50);
 }
 var valid4 = _errs33 === errors;
 }
@@ -6294,11 +6310,11 @@ const _errs35 = errors;
 if(true){
 if(isArray(data13)){
 if(data13.length > 64){
-return refuse(validate21, instancePath+path111 + i1+path117, 41);
+return refuse(validate21, instancePath+path112 + i1+path118, 41);
 }
 else {
 if(data13.length < 1){
-return refuse(validate21, instancePath+path111 + i1+path117, 42);
+return refuse(validate21, instancePath+path112 + i1+path118, 42);
 }
 else {
 var valid7 = true;
@@ -6309,16 +6325,16 @@ const _errs37 = errors;
 if(true){
 if(isString(data14)){
 if(isLonger(data14, 65536)){
-return refuse(validate21, instancePath+path111 + i1+path118 + i2, 27);
+return refuse(validate21, instancePath+path112 + i1+path119 + i2, 27);
 }
 else {
 if(data14.length < 1){
-return refuse(validate21, instancePath+path111 + i1+path118 + i2, 21);
+return refuse(validate21, instancePath+path112 + i1+path119 + i2, 21);
 }
 }
 }
 else {
-return refuse(validate21, instancePath+path111 + i1+path118 + i2, 1);
+return refuse(validate21, instancePath+path112 + i1+path119 + i2, 1);
 }
 }
 var valid7 = _errs37 === errors;
@@ -6330,7 +6346,7 @@ break;
 }
 }
 else {
-return refuse(validate21, instancePath+path111 + i1+path117, 14);
+return refuse(validate21, instancePath+path112 + i1+path118, 14);
 }
 }
 var valid4 = _errs35 === errors;
@@ -6343,10 +6359,10 @@ if(data6.guardWrites !== undefined){
 let data15 = data6.guardWrites;
 const _errs39 = errors;
 if(typeof data15 !== "boolean"){
-return refuse(validate21, instancePath+path111 + i1+path119, 28);
+return refuse(validate21, instancePath+path112 + i1+path120, 28);
 }
 if(true !== data15){
-return refuse(validate21, instancePath+path111 + i1+path119, 2);
+return refuse(validate21, instancePath+path112 + i1+path120, 2);
 }
 var valid4 = _errs39 === errors;
 }
@@ -6360,11 +6376,11 @@ const _errs41 = errors;
 if(true){
 if(isString(data16)){
 if(!pattern5.test(data16)){
-return refuse(validate21, instancePath+path111 + i1+path120, 8);
+return refuse(validate21, instancePath+path112 + i1+path121, 8);
 }
 }
 else {
-return refuse(validate21, instancePath+path111 + i1+path120, 1);
+return refuse(validate21, instancePath+path112 + i1+path121, 1);
 }
 }
 var valid4 = _errs41 === errors;
@@ -6381,7 +6397,7 @@ if(isTable(data17)){
 const _errs45 = errors;
 for(const key4 in data17){
 if(!((((((key4 === "files") || (key4 === "trees")) || (key4 === "edits")) || (key4 === "data")) || (key4 === "needs")) || (key4 === "clears"))){
-return refuse(validate21, instancePath+path111 + i1+path121, 0);
+return refuse(validate21, instancePath+path112 + i1+path122, 0);
 break;
 }
 }
@@ -6392,7 +6408,7 @@ const _errs46 = errors;
 if(true){
 if(isArray(data18)){
 if(data18.length > 100){
-return refuse(validate21, instancePath+path111 + i1+path122, 37);
+return refuse(validate21, instancePath+path112 + i1+path123, 37);
 }
 else {
 var valid9 = true;
@@ -6403,16 +6419,16 @@ const _errs48 = errors;
 if(true){
 if(isString(data19)){
 if(isLonger(data19, 4096)){
-return refuse(validate21, instancePath+path111 + i1+path123 + i3, 34);
+return refuse(validate21, instancePath+path112 + i1+path124 + i3, 34);
 }
 else {
 if(data19.length < 1){
-return refuse(validate21, instancePath+path111 + i1+path123 + i3, 21);
+return refuse(validate21, instancePath+path112 + i1+path124 + i3, 21);
 }
 }
 }
 else {
-return refuse(validate21, instancePath+path111 + i1+path123 + i3, 1);
+return refuse(validate21, instancePath+path112 + i1+path124 + i3, 1);
 }
 }
 var valid9 = _errs48 === errors;
@@ -6423,7 +6439,7 @@ break;
 }
 }
 else {
-return refuse(validate21, instancePath+path111 + i1+path122, 14);
+return refuse(validate21, instancePath+path112 + i1+path123, 14);
 }
 }
 var valid8 = _errs46 === errors;
@@ -6438,7 +6454,7 @@ const _errs50 = errors;
 if(true){
 if(isArray(data20)){
 if(data20.length > 100){
-return refuse(validate21, instancePath+path111 + i1+path124, 37);
+return refuse(validate21, instancePath+path112 + i1+path125, 37);
 }
 else {
 var valid10 = true;
@@ -6449,16 +6465,16 @@ const _errs52 = errors;
 if(true){
 if(isString(data21)){
 if(isLonger(data21, 4096)){
-return refuse(validate21, instancePath+path111 + i1+path125 + i4, 34);
+return refuse(validate21, instancePath+path112 + i1+path126 + i4, 34);
 }
 else {
 if(data21.length < 1){
-return refuse(validate21, instancePath+path111 + i1+path125 + i4, 21);
+return refuse(validate21, instancePath+path112 + i1+path126 + i4, 21);
 }
 }
 }
 else {
-return refuse(validate21, instancePath+path111 + i1+path125 + i4, 1);
+return refuse(validate21, instancePath+path112 + i1+path126 + i4, 1);
 }
 }
 var valid10 = _errs52 === errors;
@@ -6469,7 +6485,7 @@ break;
 }
 }
 else {
-return refuse(validate21, instancePath+path111 + i1+path124, 14);
+return refuse(validate21, instancePath+path112 + i1+path125, 14);
 }
 }
 var valid8 = _errs50 === errors;
@@ -6484,7 +6500,7 @@ const _errs54 = errors;
 if(true){
 if(isArray(data22)){
 if(data22.length > 100){
-return refuse(validate21, instancePath+path111 + i1+path126, 37);
+return refuse(validate21, instancePath+path112 + i1+path127, 37);
 }
 else {
 var valid11 = true;
@@ -6495,16 +6511,16 @@ const _errs56 = errors;
 if(true){
 if(isString(data23)){
 if(isLonger(data23, 4096)){
-return refuse(validate21, instancePath+path111 + i1+path127 + i5, 34);
+return refuse(validate21, instancePath+path112 + i1+path128 + i5, 34);
 }
 else {
 if(data23.length < 1){
-return refuse(validate21, instancePath+path111 + i1+path127 + i5, 21);
+return refuse(validate21, instancePath+path112 + i1+path128 + i5, 21);
 }
 }
 }
 else {
-return refuse(validate21, instancePath+path111 + i1+path127 + i5, 1);
+return refuse(validate21, instancePath+path112 + i1+path128 + i5, 1);
 }
 }
 var valid11 = _errs56 === errors;
@@ -6515,7 +6531,7 @@ break;
 }
 }
 else {
-return refuse(validate21, instancePath+path111 + i1+path126, 14);
+return refuse(validate21, instancePath+path112 + i1+path127, 14);
 }
 }
 var valid8 = _errs54 === errors;
@@ -6530,7 +6546,7 @@ const _errs58 = errors;
 if(true){
 if(isArray(data24)){
 if(data24.length > 100){
-return refuse(validate21, instancePath+path111 + i1+path128, 37);
+return refuse(validate21, instancePath+path112 + i1+path129, 37);
 }
 else {
 var valid12 = true;
@@ -6541,16 +6557,16 @@ const _errs60 = errors;
 if(true){
 if(isString(data25)){
 if(isLonger(data25, 4096)){
-return refuse(validate21, instancePath+path111 + i1+path129 + i6, 34);
+return refuse(validate21, instancePath+path112 + i1+path130 + i6, 34);
 }
 else {
 if(data25.length < 1){
-return refuse(validate21, instancePath+path111 + i1+path129 + i6, 21);
+return refuse(validate21, instancePath+path112 + i1+path130 + i6, 21);
 }
 }
 }
 else {
-return refuse(validate21, instancePath+path111 + i1+path129 + i6, 1);
+return refuse(validate21, instancePath+path112 + i1+path130 + i6, 1);
 }
 }
 var valid12 = _errs60 === errors;
@@ -6561,7 +6577,7 @@ break;
 }
 }
 else {
-return refuse(validate21, instancePath+path111 + i1+path128, 14);
+return refuse(validate21, instancePath+path112 + i1+path129, 14);
 }
 }
 var valid8 = _errs58 === errors;
@@ -6576,7 +6592,7 @@ const _errs62 = errors;
 if(true){
 if(isArray(data26)){
 if(data26.length > 100){
-return refuse(validate21, instancePath+path111 + i1+path130, 37);
+return refuse(validate21, instancePath+path112 + i1+path131, 37);
 }
 else {
 var valid13 = true;
@@ -6587,16 +6603,16 @@ const _errs64 = errors;
 if(true){
 if(isString(data27)){
 if(isLonger(data27, 4096)){
-return refuse(validate21, instancePath+path111 + i1+path131 + i7, 34);
+return refuse(validate21, instancePath+path112 + i1+path132 + i7, 34);
 }
 else {
 if(data27.length < 1){
-return refuse(validate21, instancePath+path111 + i1+path131 + i7, 21);
+return refuse(validate21, instancePath+path112 + i1+path132 + i7, 21);
 }
 }
 }
 else {
-return refuse(validate21, instancePath+path111 + i1+path131 + i7, 1);
+return refuse(validate21, instancePath+path112 + i1+path132 + i7, 1);
 }
 }
 var valid13 = _errs64 === errors;
@@ -6607,7 +6623,7 @@ break;
 }
 }
 else {
-return refuse(validate21, instancePath+path111 + i1+path130, 14);
+return refuse(validate21, instancePath+path112 + i1+path131, 14);
 }
 }
 var valid8 = _errs62 === errors;
@@ -6622,7 +6638,7 @@ const _errs66 = errors;
 if(true){
 if(isArray(data28)){
 if(data28.length > 100){
-return refuse(validate21, instancePath+path111 + i1+path132, 37);
+return refuse(validate21, instancePath+path112 + i1+path133, 37);
 }
 else {
 var valid14 = true;
@@ -6633,16 +6649,16 @@ const _errs68 = errors;
 if(true){
 if(isString(data29)){
 if(isLonger(data29, 4096)){
-return refuse(validate21, instancePath+path111 + i1+path133 + i8, 34);
+return refuse(validate21, instancePath+path112 + i1+path134 + i8, 34);
 }
 else {
 if(data29.length < 1){
-return refuse(validate21, instancePath+path111 + i1+path133 + i8, 21);
+return refuse(validate21, instancePath+path112 + i1+path134 + i8, 21);
 }
 }
 }
 else {
-return refuse(validate21, instancePath+path111 + i1+path133 + i8, 1);
+return refuse(validate21, instancePath+path112 + i1+path134 + i8, 1);
 }
 }
 var valid14 = _errs68 === errors;
@@ -6653,7 +6669,7 @@ break;
 }
 }
 else {
-return refuse(validate21, instancePath+path111 + i1+path132, 14);
+return refuse(validate21, instancePath+path112 + i1+path133, 14);
 }
 }
 var valid8 = _errs66 === errors;
@@ -6669,7 +6685,7 @@ var valid8 = true;
 }
 }
 else {
-return refuse(validate21, instancePath+path111 + i1+path121, 18);
+return refuse(validate21, instancePath+path112 + i1+path122, 18);
 }
 }
 var valid4 = _errs43 === errors;
@@ -6685,13 +6701,13 @@ if(true){
 if(isTable(data30)){
 let missing2;
 if((((data30.file === undefined) && (missing2 = "file")) || ((data30.line === undefined) && (missing2 = "line"))) || ((data30.column === undefined) && (missing2 = "column"))){
-return refuse(validate21, instancePath+path111 + i1+path134, lacking(missing2));
+return refuse(validate21, instancePath+path112 + i1+path135, lacking(missing2));
 }
 else {
 const _errs72 = errors;
 for(const key5 in data30){
 if(!(((key5 === "file") || (key5 === "line")) || (key5 === "column"))){
-return refuse(validate21, instancePath+path111 + i1+path134, 0);
+return refuse(validate21, instancePath+path112 + i1+path135, 0);
 break;
 }
 }
@@ -6702,11 +6718,11 @@ const _errs73 = errors;
 if(true){
 if(isString(data31)){
 if(isLonger(data31, 4096)){
-return refuse(validate21, instancePath+path111 + i1+path135, 34);
+return refuse(validate21, instancePath+path112 + i1+path136, 34);
 }
 }
 else {
-return refuse(validate21, instancePath+path111 + i1+path135, 1);
+return refuse(validate21, instancePath+path112 + i1+path136, 1);
 }
 }
 var valid15 = _errs73 === errors;
@@ -6719,16 +6735,16 @@ if(data30.line !== undefined){
 let data32 = data30.line;
 const _errs75 = errors;
 if(!(isInteger(data32))){
-return refuse(validate21, instancePath+path111 + i1+path136, 3);
+return refuse(validate21, instancePath+path112 + i1+path137, 3);
 }
 if(errors === _errs75){
 if(isNumber(data32)){
 if(data32 > 9007199254740991 || isNaN(data32)){
-return refuse(validate21, instancePath+path111 + i1+path136, 4);
+return refuse(validate21, instancePath+path112 + i1+path137, 4);
 }
 else {
 if(data32 < 1 || isNaN(data32)){
-return refuse(validate21, instancePath+path111 + i1+path136, 5);
+return refuse(validate21, instancePath+path112 + i1+path137, 5);
 }
 }
 }
@@ -6743,16 +6759,16 @@ if(data30.column !== undefined){
 let data33 = data30.column;
 const _errs77 = errors;
 if(!(isInteger(data33))){
-return refuse(validate21, instancePath+path111 + i1+path137, 3);
+return refuse(validate21, instancePath+path112 + i1+path138, 3);
 }
 if(errors === _errs77){
 if(isNumber(data33)){
 if(data33 > 9007199254740991 || isNaN(data33)){
-return refuse(validate21, instancePath+path111 + i1+path137, 4);
+return refuse(validate21, instancePath+path112 + i1+path138, 4);
 }
 else {
 if(data33 < 1 || isNaN(data33)){
-return refuse(validate21, instancePath+path111 + i1+path137, 5);
+return refuse(validate21, instancePath+path112 + i1+path138, 5);
 }
 }
 }
@@ -6768,7 +6784,7 @@ var valid15 = true;
 }
 }
 else {
-return refuse(validate21, instancePath+path111 + i1+path134, 18);
+return refuse(validate21, instancePath+path112 + i1+path135, 18);
 }
 }
 var valid4 = _errs70 === errors;
@@ -6789,7 +6805,7 @@ var valid4 = true;
 }
 }
 else {
-return refuse(validate21, instancePath+path111 + i1, 18);
+return refuse(validate21, instancePath+path112 + i1, 18);
 }
 }
 var valid3 = _errs18 === errors;
@@ -6800,7 +6816,7 @@ break;
 }
 }
 else {
-return refuse(validate21, instancePath+path110, 14);
+return refuse(validate21, instancePath+path111, 14);
 }
 }
 var valid0 = _errs16 === errors;
@@ -6815,7 +6831,7 @@ const _errs79 = errors;
 if(true){
 if(isArray(data34)){
 if(data34.length > 20000){
-return refuse(validate21, instancePath+path138, 67);
+return refuse(validate21, instancePath+path139, 67);
 }
 else {
 var valid16 = true;
@@ -6827,13 +6843,13 @@ if(true){
 if(isTable(data35)){
 let missing3;
 if(((data35.id === undefined) && (missing3 = "id")) || ((data35.instance === undefined) && (missing3 = "instance"))){
-return refuse(validate21, instancePath+path139 + i9, lacking(missing3));
+return refuse(validate21, instancePath+path140 + i9, lacking(missing3));
 }
 else {
 const _errs83 = errors;
 for(const key6 in data35){
 if(!((key6 === "id") || (key6 === "instance"))){
-return refuse(validate21, instancePath+path139 + i9, 0);
+return refuse(validate21, instancePath+path140 + i9, 0);
 break;
 }
 }
@@ -6844,16 +6860,16 @@ const _errs84 = errors;
 if(true){
 if(isString(data36)){
 if(isLonger(data36, 4200)){
-return refuse(validate21, instancePath+path139 + i9+path17, 69);
+return refuse(validate21, instancePath+path140 + i9+path17, 69);
 }
 else {
 if(data36.length < 6 && [...data36].length < 3){
-return refuse(validate21, instancePath+path139 + i9+path17, 70);
+return refuse(validate21, instancePath+path140 + i9+path17, 70);
 }
 }
 }
 else {
-return refuse(validate21, instancePath+path139 + i9+path17, 1);
+return refuse(validate21, instancePath+path140 + i9+path17, 1);
 }
 }
 var valid17 = _errs84 === errors;
@@ -6868,11 +6884,11 @@ const _errs86 = errors;
 if(true){
 if(isString(data37)){
 if(!pattern11.test(data37)){
-return refuse(validate21, instancePath+path139 + i9+path18, 22);
+return refuse(validate21, instancePath+path140 + i9+path18, 22);
 }
 }
 else {
-return refuse(validate21, instancePath+path139 + i9+path18, 1);
+return refuse(validate21, instancePath+path140 + i9+path18, 1);
 }
 }
 var valid17 = _errs86 === errors;
@@ -6885,7 +6901,7 @@ var valid17 = true;
 }
 }
 else {
-return refuse(validate21, instancePath+path139 + i9, 18);
+return refuse(validate21, instancePath+path140 + i9, 18);
 }
 }
 var valid16 = _errs81 === errors;
@@ -6896,7 +6912,7 @@ break;
 }
 }
 else {
-return refuse(validate21, instancePath+path138, 14);
+return refuse(validate21, instancePath+path139, 14);
 }
 }
 var valid0 = _errs79 === errors;
@@ -6911,11 +6927,11 @@ const _errs88 = errors;
 if(true){
 if(isString(data38)){
 if(!pattern5.test(data38)){
-return refuse(validate21, instancePath+path140, 8);
+return refuse(validate21, instancePath+path141, 8);
 }
 }
 else {
-return refuse(validate21, instancePath+path140, 1);
+return refuse(validate21, instancePath+path141, 1);
 }
 }
 var valid0 = _errs88 === errors;
@@ -6930,7 +6946,7 @@ const _errs90 = errors;
 if(true){
 if(isArray(data39)){
 if(data39.length > 1000){
-return refuse(validate21, instancePath+path141, 30);
+return refuse(validate21, instancePath+path142, 30);
 }
 else {
 var valid18 = true;
@@ -6942,13 +6958,13 @@ if(true){
 if(isTable(data40)){
 let missing4;
 if(((data40.name === undefined) && (missing4 = "name")) || ((data40.version === undefined) && (missing4 = "version"))){
-return refuse(validate21, instancePath+path142 + i10, lacking(missing4));
+return refuse(validate21, instancePath+path143 + i10, lacking(missing4));
 }
 else {
 const _errs94 = errors;
 for(const key7 in data40){
 if(!((key7 === "name") || (key7 === "version"))){
-return refuse(validate21, instancePath+path142 + i10, 0);
+return refuse(validate21, instancePath+path143 + i10, 0);
 break;
 }
 }
@@ -6959,16 +6975,16 @@ const _errs95 = errors;
 if(true){
 if(isString(data41)){
 if(!pattern13.test(data41)){
-return refuse(validate21, instancePath+path142 + i10+path22, 24);
+return refuse(validate21, instancePath+path143 + i10+path22, 24);
 }
 else {
 if(isLonger(data41, 200)){
-return refuse(validate21, instancePath+path142 + i10+path22, 25);
+return refuse(validate21, instancePath+path143 + i10+path22, 25);
 }
 }
 }
 else {
-return refuse(validate21, instancePath+path142 + i10+path22, 1);
+return refuse(validate21, instancePath+path143 + i10+path22, 1);
 }
 }
 var valid19 = _errs95 === errors;
@@ -6981,16 +6997,16 @@ if(data40.version !== undefined){
 let data42 = data40.version;
 const _errs97 = errors;
 if(!(isInteger(data42))){
-return refuse(validate21, instancePath+path142 + i10+path23, 3);
+return refuse(validate21, instancePath+path143 + i10+path23, 3);
 }
 if(errors === _errs97){
 if(isNumber(data42)){
 if(data42 > 9007199254740991 || isNaN(data42)){
-return refuse(validate21, instancePath+path142 + i10+path23, 4);
+return refuse(validate21, instancePath+path143 + i10+path23, 4);
 }
 else {
 if(data42 < 1 || isNaN(data42)){
-return refuse(validate21, instancePath+path142 + i10+path23, 5);
+return refuse(validate21, instancePath+path143 + i10+path23, 5);
 }
 }
 }
@@ -7005,7 +7021,7 @@ var valid19 = true;
 }
 }
 else {
-return refuse(validate21, instancePath+path142 + i10, 18);
+return refuse(validate21, instancePath+path143 + i10, 18);
 }
 }
 var valid18 = _errs92 === errors;
@@ -7016,7 +7032,7 @@ break;
 }
 }
 else {
-return refuse(validate21, instancePath+path141, 14);
+return refuse(validate21, instancePath+path142, 14);
 }
 }
 var valid0 = _errs90 === errors;
@@ -7071,16 +7087,16 @@ let data0 = data.path;
 if(true){
 if(isString(data0)){
 if(!pattern45.test(data0)){
-return refuse(validate24, instancePath+path69, 71);
+return refuse(validate24, instancePath+path70, 71);
 }
 else {
 if(isLonger(data0, 4096)){
-return refuse(validate24, instancePath+path69, 34);
+return refuse(validate24, instancePath+path70, 34);
 }
 }
 }
 else {
-return refuse(validate24, instancePath+path69, 1);
+return refuse(validate24, instancePath+path70, 1);
 }
 }
 }
@@ -7149,16 +7165,16 @@ let data1 = data.path;
 if(true){
 if(isString(data1)){
 if(!pattern45.test(data1)){
-return refuse(validate25, instancePath+path69, 71);
+return refuse(validate25, instancePath+path70, 71);
 }
 else {
 if(isLonger(data1, 4096)){
-return refuse(validate25, instancePath+path69, 34);
+return refuse(validate25, instancePath+path70, 34);
 }
 }
 }
 else {
-return refuse(validate25, instancePath+path69, 1);
+return refuse(validate25, instancePath+path70, 1);
 }
 }
 }
@@ -7230,11 +7246,11 @@ let data1 = data.uris;
 if(true){
 if(isArray(data1)){
 if(data1.length > 20){
-return refuse(validate26, instancePath+path143, 75);
+return refuse(validate26, instancePath+path144, 75);
 }
 else {
 if(data1.length < 1){
-return refuse(validate26, instancePath+path143, 42);
+return refuse(validate26, instancePath+path144, 42);
 }
 else {
 const len0 = data1.length;
@@ -7243,16 +7259,16 @@ let data2 = data1[i0];
 if(true){
 if(isString(data2)){
 if(!pattern49.test(data2)){
-return refuse(validate26, instancePath+path144 + i0, 76);
+return refuse(validate26, instancePath+path145 + i0, 76);
 }
 else {
 if(isLonger(data2, 1024)){
-return refuse(validate26, instancePath+path144 + i0, 40);
+return refuse(validate26, instancePath+path145 + i0, 40);
 }
 }
 }
 else {
-return refuse(validate26, instancePath+path144 + i0, 1);
+return refuse(validate26, instancePath+path145 + i0, 1);
 }
 }
 if(!true){
@@ -7263,7 +7279,7 @@ break;
 }
 }
 else {
-return refuse(validate26, instancePath+path143, 14);
+return refuse(validate26, instancePath+path144, 14);
 }
 }
 }
@@ -7275,11 +7291,11 @@ let data3 = data.suites;
 if(true){
 if(isArray(data3)){
 if(data3.length > 20){
-return refuse(validate26, instancePath+path145, 75);
+return refuse(validate26, instancePath+path146, 75);
 }
 else {
 if(data3.length < 1){
-return refuse(validate26, instancePath+path145, 42);
+return refuse(validate26, instancePath+path146, 42);
 }
 else {
 const len1 = data3.length;
@@ -7288,16 +7304,16 @@ let data4 = data3[i1];
 if(true){
 if(isString(data4)){
 if(!pattern50.test(data4)){
-return refuse(validate26, instancePath+path146 + i1, 77);
+return refuse(validate26, instancePath+path147 + i1, 77);
 }
 else {
 if(isLonger(data4, 200)){
-return refuse(validate26, instancePath+path146 + i1, 25);
+return refuse(validate26, instancePath+path147 + i1, 25);
 }
 }
 }
 else {
-return refuse(validate26, instancePath+path146 + i1, 1);
+return refuse(validate26, instancePath+path147 + i1, 1);
 }
 }
 if(!true){
@@ -7308,7 +7324,7 @@ break;
 }
 }
 else {
-return refuse(validate26, instancePath+path145, 14);
+return refuse(validate26, instancePath+path146, 14);
 }
 }
 }
@@ -7319,7 +7335,7 @@ let data5 = data.components;
 if(true){
 if(isArray(data5)){
 if(data5.length > 50){
-return refuse(validate26, instancePath+path147, 78);
+return refuse(validate26, instancePath+path148, 78);
 }
 else {
 const len2 = data5.length;
@@ -7328,16 +7344,16 @@ let data6 = data5[i2];
 if(true){
 if(isString(data6)){
 if(!pattern50.test(data6)){
-return refuse(validate26, instancePath+path148 + i2, 77);
+return refuse(validate26, instancePath+path149 + i2, 77);
 }
 else {
 if(isLonger(data6, 200)){
-return refuse(validate26, instancePath+path148 + i2, 25);
+return refuse(validate26, instancePath+path149 + i2, 25);
 }
 }
 }
 else {
-return refuse(validate26, instancePath+path148 + i2, 1);
+return refuse(validate26, instancePath+path149 + i2, 1);
 }
 }
 if(!true){
@@ -7347,7 +7363,7 @@ break;
 }
 }
 else {
-return refuse(validate26, instancePath+path147, 14);
+return refuse(validate26, instancePath+path148, 14);
 }
 }
 if(true){
@@ -7355,17 +7371,17 @@ let data7 = data.types;
 if(true){
 if(isArray(data7)){
 if(data7.length < 1){
-return refuse(validate26, instancePath+path149, 42);
+return refuse(validate26, instancePath+path150, 42);
 }
 else {
 const len3 = data7.length;
 for(let i3=0; i3<len3; i3++){
 let data8 = data7[i3];
 if(!isString(data8)){
-return refuse(validate26, instancePath+path150 + i3, 1);
+return refuse(validate26, instancePath+path151 + i3, 1);
 }
 if(!((data8 === "deb") || (data8 === "deb-src"))){
-return refuse(validate26, instancePath+path150 + i3, 50);
+return refuse(validate26, instancePath+path151 + i3, 50);
 }
 if(!true){
 break;
@@ -7374,7 +7390,7 @@ break;
 }
 }
 else {
-return refuse(validate26, instancePath+path149, 14);
+return refuse(validate26, instancePath+path150, 14);
 }
 }
 if(true){
@@ -7382,7 +7398,7 @@ let data9 = data.architectures;
 if(true){
 if(isArray(data9)){
 if(data9.length > 20){
-return refuse(validate26, instancePath+path151, 75);
+return refuse(validate26, instancePath+path152, 75);
 }
 else {
 const len4 = data9.length;
@@ -7391,16 +7407,16 @@ let data10 = data9[i4];
 if(true){
 if(isString(data10)){
 if(!pattern50.test(data10)){
-return refuse(validate26, instancePath+path152 + i4, 77);
+return refuse(validate26, instancePath+path153 + i4, 77);
 }
 else {
 if(isLonger(data10, 200)){
-return refuse(validate26, instancePath+path152 + i4, 25);
+return refuse(validate26, instancePath+path153 + i4, 25);
 }
 }
 }
 else {
-return refuse(validate26, instancePath+path152 + i4, 1);
+return refuse(validate26, instancePath+path153 + i4, 1);
 }
 }
 if(!true){
@@ -7410,7 +7426,7 @@ break;
 }
 }
 else {
-return refuse(validate26, instancePath+path151, 14);
+return refuse(validate26, instancePath+path152, 14);
 }
 }
 if(true){
@@ -7419,16 +7435,16 @@ let data11 = data.key;
 if(true){
 if(isString(data11)){
 if(!pattern53.test(data11)){
-return refuse(validate26, instancePath+path113, 79);
+return refuse(validate26, instancePath+path114, 79);
 }
 else {
 if(isLonger(data11, 200000)){
-return refuse(validate26, instancePath+path113, 80);
+return refuse(validate26, instancePath+path114, 80);
 }
 }
 }
 else {
-return refuse(validate26, instancePath+path113, 1);
+return refuse(validate26, instancePath+path114, 1);
 }
 }
 }
@@ -7440,16 +7456,16 @@ let data12 = data.keyFile;
 if(true){
 if(isString(data12)){
 if(!pattern45.test(data12)){
-return refuse(validate26, instancePath+path153, 71);
+return refuse(validate26, instancePath+path154, 71);
 }
 else {
 if(isLonger(data12, 4096)){
-return refuse(validate26, instancePath+path153, 34);
+return refuse(validate26, instancePath+path154, 34);
 }
 }
 }
 else {
-return refuse(validate26, instancePath+path153, 1);
+return refuse(validate26, instancePath+path154, 1);
 }
 }
 }
@@ -7459,10 +7475,10 @@ if(true){
 if(data.trusted !== undefined){
 let data13 = data.trusted;
 if(typeof data13 !== "boolean"){
-return refuse(validate26, instancePath+path154, 28);
+return refuse(validate26, instancePath+path155, 28);
 }
 if(true !== data13){
-return refuse(validate26, instancePath+path154, 2);
+return refuse(validate26, instancePath+path155, 2);
 }
 }
 else {
@@ -7553,16 +7569,16 @@ const _errs2 = errors;
 if(true){
 if(isString(data0)){
 if(!pattern45.test(data0)){
-return refuse(validate27, instancePath+path69, 71);
+return refuse(validate27, instancePath+path70, 71);
 }
 else {
 if(isLonger(data0, 4096)){
-return refuse(validate27, instancePath+path69, 34);
+return refuse(validate27, instancePath+path70, 34);
 }
 }
 }
 else {
-return refuse(validate27, instancePath+path69, 1);
+return refuse(validate27, instancePath+path70, 1);
 }
 }
 var valid0 = _errs2 === errors;
@@ -7601,11 +7617,11 @@ const _errs6 = errors;
 if(true){
 if(isString(data2)){
 if(!pattern5.test(data2)){
-return refuse(validate27, instancePath+path155, 8);
+return refuse(validate27, instancePath+path156, 8);
 }
 }
 else {
-return refuse(validate27, instancePath+path155, 1);
+return refuse(validate27, instancePath+path156, 1);
 }
 }
 var valid0 = _errs6 === errors;
@@ -7620,16 +7636,16 @@ const _errs8 = errors;
 if(true){
 if(isString(data3)){
 if(!pattern58.test(data3)){
-return refuse(validate27, instancePath+path66, 82);
+return refuse(validate27, instancePath+path67, 82);
 }
 else {
 if(isLonger(data3, 4096)){
-return refuse(validate27, instancePath+path66, 34);
+return refuse(validate27, instancePath+path67, 34);
 }
 }
 }
 else {
-return refuse(validate27, instancePath+path66, 1);
+return refuse(validate27, instancePath+path67, 1);
 }
 }
 var valid0 = _errs8 === errors;
@@ -7647,18 +7663,18 @@ const _errs12 = errors;
 if(true){
 if(isString(key1)){
 if(!pattern59.test(key1)){
-vErrors = noted(vErrors, instancePath+path67, 83);
+vErrors = noted(vErrors, instancePath+path68, 83);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path67, 1);
+vErrors = noted(vErrors, instancePath+path68, 1);
 errors++;
 }
 }
 var valid1 = _errs12 === errors;
 if(!valid1){
-vErrors = noted(vErrors, instancePath+path67, 65);
+vErrors = noted(vErrors, instancePath+path68, 65);
 errors++;
 validate27.errors = vErrors;
 return false;
@@ -7672,11 +7688,11 @@ const _errs15 = errors;
 if(true){
 if(isString(data5)){
 if(isLonger(data5, 8192)){
-return refuse(validate27, instancePath+path156 + key2.replace(/[~/]/g, escaped), 62);
+return refuse(validate27, instancePath+path157 + key2.replace(/[~/]/g, escaped), 62);
 }
 }
 else {
-return refuse(validate27, instancePath+path156 + key2.replace(/[~/]/g, escaped), 1);
+return refuse(validate27, instancePath+path157 + key2.replace(/[~/]/g, escaped), 1);
 }
 }
 var valid2 = _errs15 === errors;
@@ -7687,7 +7703,7 @@ break;
 }
 }
 else {
-return refuse(validate27, instancePath+path67, 18);
+return refuse(validate27, instancePath+path68, 18);
 }
 }
 var valid0 = _errs10 === errors;
@@ -7696,10 +7712,10 @@ if(data.format !== undefined){
 let data6 = data.format;
 const _errs17 = errors;
 if(!isString(data6)){
-return refuse(validate27, instancePath+path157, 1);
+return refuse(validate27, instancePath+path158, 1);
 }
 if(!(((((((data6 === "tar") || (data6 === "tar.gz")) || (data6 === "tar.xz")) || (data6 === "tar.zst")) || (data6 === "zip")) || (data6 === "deb")) || (data6 === "file"))){
-return refuse(validate27, instancePath+path157, 50);
+return refuse(validate27, instancePath+path158, 50);
 }
 var valid0 = _errs17 === errors;
 }
@@ -7713,16 +7729,16 @@ const _errs19 = errors;
 if(true){
 if(isString(data7)){
 if(!pattern56.test(data7)){
-return refuse(validate27, instancePath+path70, 81);
+return refuse(validate27, instancePath+path71, 81);
 }
 else {
 if(isLonger(data7, 200)){
-return refuse(validate27, instancePath+path70, 25);
+return refuse(validate27, instancePath+path71, 25);
 }
 }
 }
 else {
-return refuse(validate27, instancePath+path70, 1);
+return refuse(validate27, instancePath+path71, 1);
 }
 }
 var valid0 = _errs19 === errors;
@@ -7734,16 +7750,16 @@ if(valid0){
 let data8 = data.mode;
 const _errs21 = errors;
 if(!(isInteger(data8))){
-return refuse(validate27, instancePath+path158, 3);
+return refuse(validate27, instancePath+path159, 3);
 }
 if(errors === _errs21){
 if(isNumber(data8)){
 if(data8 > 4095 || isNaN(data8)){
-return refuse(validate27, instancePath+path158, 84);
+return refuse(validate27, instancePath+path159, 84);
 }
 else {
 if(data8 < 0 || isNaN(data8)){
-return refuse(validate27, instancePath+path158, 7);
+return refuse(validate27, instancePath+path159, 7);
 }
 }
 }
@@ -7753,16 +7769,16 @@ if(valid0){
 let data9 = data.strip;
 const _errs23 = errors;
 if(!(isInteger(data9))){
-return refuse(validate27, instancePath+path159, 3);
+return refuse(validate27, instancePath+path160, 3);
 }
 if(errors === _errs23){
 if(isNumber(data9)){
 if(data9 > 10 || isNaN(data9)){
-return refuse(validate27, instancePath+path159, 85);
+return refuse(validate27, instancePath+path160, 85);
 }
 else {
 if(data9 < 0 || isNaN(data9)){
-return refuse(validate27, instancePath+path159, 7);
+return refuse(validate27, instancePath+path160, 7);
 }
 }
 }
@@ -7778,16 +7794,16 @@ if(valid0){
 let data11 = data.keep;
 const _errs27 = errors;
 if(!(isInteger(data11))){
-return refuse(validate27, instancePath+path160, 3);
+return refuse(validate27, instancePath+path161, 3);
 }
 if(errors === _errs27){
 if(isNumber(data11)){
 if(data11 > 100 || isNaN(data11)){
-return refuse(validate27, instancePath+path160, 86);
+return refuse(validate27, instancePath+path161, 86);
 }
 else {
 if(data11 < 1 || isNaN(data11)){
-return refuse(validate27, instancePath+path160, 5);
+return refuse(validate27, instancePath+path161, 5);
 }
 }
 }
@@ -7799,7 +7815,7 @@ const _errs29 = errors;
 if(true){
 if(isArray(data12)){
 if(data12.length > 100){
-return refuse(validate27, instancePath+path161, 37);
+return refuse(validate27, instancePath+path162, 37);
 }
 else {
 var valid3 = true;
@@ -7810,11 +7826,11 @@ const _errs31 = errors;
 if(true){
 if(isString(data13)){
 if(!pattern5.test(data13)){
-return refuse(validate27, instancePath+path162 + i0, 8);
+return refuse(validate27, instancePath+path163 + i0, 8);
 }
 }
 else {
-return refuse(validate27, instancePath+path162 + i0, 1);
+return refuse(validate27, instancePath+path163 + i0, 1);
 }
 }
 var valid3 = _errs31 === errors;
@@ -7825,7 +7841,7 @@ break;
 }
 }
 else {
-return refuse(validate27, instancePath+path161, 14);
+return refuse(validate27, instancePath+path162, 14);
 }
 }
 var valid0 = _errs29 === errors;
@@ -7835,11 +7851,11 @@ const _errs33 = errors;
 if(true){
 if(isString(data14)){
 if(!pattern62.test(data14)){
-return refuse(validate27, instancePath+path163, 87);
+return refuse(validate27, instancePath+path164, 87);
 }
 }
 else {
-return refuse(validate27, instancePath+path163, 1);
+return refuse(validate27, instancePath+path164, 1);
 }
 }
 var valid0 = _errs33 === errors;
@@ -7849,11 +7865,11 @@ const _errs35 = errors;
 if(true){
 if(isString(data15)){
 if(!pattern62.test(data15)){
-return refuse(validate27, instancePath+path76, 87);
+return refuse(validate27, instancePath+path77, 87);
 }
 }
 else {
-return refuse(validate27, instancePath+path76, 1);
+return refuse(validate27, instancePath+path77, 1);
 }
 }
 var valid0 = _errs35 === errors;
@@ -7867,16 +7883,16 @@ if(valid0){
 let data17 = data.maxBytes;
 const _errs39 = errors;
 if(!(isInteger(data17))){
-return refuse(validate27, instancePath+path164, 3);
+return refuse(validate27, instancePath+path165, 3);
 }
 if(errors === _errs39){
 if(isNumber(data17)){
 if(data17 > 1099511627776 || isNaN(data17)){
-return refuse(validate27, instancePath+path164, 88);
+return refuse(validate27, instancePath+path165, 88);
 }
 else {
 if(data17 < 1 || isNaN(data17)){
-return refuse(validate27, instancePath+path164, 5);
+return refuse(validate27, instancePath+path165, 5);
 }
 }
 }
@@ -7886,16 +7902,16 @@ if(valid0){
 let data18 = data.maxEntries;
 const _errs41 = errors;
 if(!(isInteger(data18))){
-return refuse(validate27, instancePath+path165, 3);
+return refuse(validate27, instancePath+path166, 3);
 }
 if(errors === _errs41){
 if(isNumber(data18)){
 if(data18 > 1000000 || isNaN(data18)){
-return refuse(validate27, instancePath+path165, 89);
+return refuse(validate27, instancePath+path166, 89);
 }
 else {
 if(data18 < 1 || isNaN(data18)){
-return refuse(validate27, instancePath+path165, 5);
+return refuse(validate27, instancePath+path166, 5);
 }
 }
 }
@@ -7905,16 +7921,16 @@ if(valid0){
 let data19 = data.timeoutMs;
 const _errs43 = errors;
 if(!(isInteger(data19))){
-return refuse(validate27, instancePath+path65, 3);
+return refuse(validate27, instancePath+path66, 3);
 }
 if(errors === _errs43){
 if(isNumber(data19)){
 if(data19 > 86400000 || isNaN(data19)){
-return refuse(validate27, instancePath+path65, 58);
+return refuse(validate27, instancePath+path66, 58);
 }
 else {
 if(data19 < 1000 || isNaN(data19)){
-return refuse(validate27, instancePath+path65, 16);
+return refuse(validate27, instancePath+path66, 16);
 }
 }
 }
@@ -8000,11 +8016,11 @@ const _errs4 = errors;
 if(true){
 if(isArray(data1)){
 if(data1.length > 256){
-return refuse(validate28, instancePath+path87, 52);
+return refuse(validate28, instancePath+path88, 52);
 }
 else {
 if(data1.length < 1){
-return refuse(validate28, instancePath+path87, 42);
+return refuse(validate28, instancePath+path88, 42);
 }
 else {
 var valid1 = true;
@@ -8015,11 +8031,11 @@ const _errs6 = errors;
 if(true){
 if(isString(data2)){
 if(isLonger(data2, 65536)){
-return refuse(validate28, instancePath+path166 + i0, 27);
+return refuse(validate28, instancePath+path167 + i0, 27);
 }
 }
 else {
-return refuse(validate28, instancePath+path166 + i0, 1);
+return refuse(validate28, instancePath+path167 + i0, 1);
 }
 }
 var valid1 = _errs6 === errors;
@@ -8031,7 +8047,7 @@ break;
 }
 }
 else {
-return refuse(validate28, instancePath+path87, 14);
+return refuse(validate28, instancePath+path88, 14);
 }
 }
 var valid0 = _errs4 === errors;
@@ -8046,16 +8062,16 @@ const _errs8 = errors;
 if(true){
 if(isString(data3)){
 if(!pattern45.test(data3)){
-return refuse(validate28, instancePath+path69, 71);
+return refuse(validate28, instancePath+path70, 71);
 }
 else {
 if(isLonger(data3, 4096)){
-return refuse(validate28, instancePath+path69, 34);
+return refuse(validate28, instancePath+path70, 34);
 }
 }
 }
 else {
-return refuse(validate28, instancePath+path69, 1);
+return refuse(validate28, instancePath+path70, 1);
 }
 }
 var valid0 = _errs8 === errors;
@@ -8070,16 +8086,16 @@ const _errs10 = errors;
 if(true){
 if(isString(data4)){
 if(!pattern65.test(data4)){
-return refuse(validate28, instancePath+path167, 90);
+return refuse(validate28, instancePath+path168, 90);
 }
 else {
 if(isLonger(data4, 256)){
-return refuse(validate28, instancePath+path167, 51);
+return refuse(validate28, instancePath+path168, 51);
 }
 }
 }
 else {
-return refuse(validate28, instancePath+path167, 1);
+return refuse(validate28, instancePath+path168, 1);
 }
 }
 var valid0 = _errs10 === errors;
@@ -8097,12 +8113,12 @@ const _errs14 = errors;
 if(true){
 if(isString(data5)){
 if(isLonger(data5, 4096)){
-vErrors = noted(vErrors, instancePath+path168, 34);
+vErrors = noted(vErrors, instancePath+path169, 34);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path168, 1);
+vErrors = noted(vErrors, instancePath+path169, 1);
 errors++;
 }
 }
@@ -8110,20 +8126,20 @@ var _valid0 = _errs14 === errors;
 valid2 = valid2 || _valid0;
 const _errs16 = errors;
 if(!(isNumber(data5))){
-vErrors = noted(vErrors, instancePath+path168, 17);
+vErrors = noted(vErrors, instancePath+path169, 17);
 errors++;
 }
 var _valid0 = _errs16 === errors;
 valid2 = valid2 || _valid0;
 const _errs18 = errors;
 if(typeof data5 !== "boolean"){
-vErrors = noted(vErrors, instancePath+path168, 28);
+vErrors = noted(vErrors, instancePath+path169, 28);
 errors++;
 }
 var _valid0 = _errs18 === errors;
 valid2 = valid2 || _valid0;
 if(!valid2){
-vErrors = noted(vErrors, instancePath+path168, 10);
+vErrors = noted(vErrors, instancePath+path169, 10);
 errors++;
 validate28.errors = vErrors;
 return false;
@@ -8149,7 +8165,7 @@ if(data.atLeast !== undefined){
 let data6 = data.atLeast;
 const _errs20 = errors;
 if(!(isNumber(data6))){
-return refuse(validate28, instancePath+path169, 17);
+return refuse(validate28, instancePath+path170, 17);
 }
 var valid0 = _errs20 === errors;
 }
@@ -8175,16 +8191,16 @@ const _errs24 = errors;
 if(true){
 if(isString(data8)){
 if(isLonger(data8, 4096)){
-return refuse(validate28, instancePath+path170, 34);
+return refuse(validate28, instancePath+path171, 34);
 }
 else {
 if(data8.length < 1){
-return refuse(validate28, instancePath+path170, 21);
+return refuse(validate28, instancePath+path171, 21);
 }
 }
 }
 else {
-return refuse(validate28, instancePath+path170, 1);
+return refuse(validate28, instancePath+path171, 1);
 }
 }
 var valid0 = _errs24 === errors;
@@ -8199,16 +8215,16 @@ const _errs26 = errors;
 if(true){
 if(isString(data9)){
 if(isLonger(data9, 500)){
-return refuse(validate28, instancePath+path171, 33);
+return refuse(validate28, instancePath+path172, 33);
 }
 else {
 if(data9.length < 1){
-return refuse(validate28, instancePath+path171, 21);
+return refuse(validate28, instancePath+path172, 21);
 }
 }
 }
 else {
-return refuse(validate28, instancePath+path171, 1);
+return refuse(validate28, instancePath+path172, 1);
 }
 }
 var valid0 = _errs26 === errors;
@@ -8223,16 +8239,16 @@ const _errs28 = errors;
 if(true){
 if(isString(data10)){
 if(isLonger(data10, 1024)){
-return refuse(validate28, instancePath+path172, 40);
+return refuse(validate28, instancePath+path173, 40);
 }
 else {
 if(data10.length < 1){
-return refuse(validate28, instancePath+path172, 21);
+return refuse(validate28, instancePath+path173, 21);
 }
 }
 }
 else {
-return refuse(validate28, instancePath+path172, 1);
+return refuse(validate28, instancePath+path173, 1);
 }
 }
 var valid0 = _errs28 === errors;
@@ -8288,11 +8304,11 @@ let data0 = data.user;
 if(true){
 if(isString(data0)){
 if(!pattern66.test(data0)){
-return refuse(validate29, instancePath+path173, 91);
+return refuse(validate29, instancePath+path174, 91);
 }
 }
 else {
-return refuse(validate29, instancePath+path173, 1);
+return refuse(validate29, instancePath+path174, 1);
 }
 }
 }
@@ -8304,16 +8320,16 @@ let data1 = data.key;
 if(true){
 if(isString(data1)){
 if(!pattern67.test(data1)){
-return refuse(validate29, instancePath+path113, 92);
+return refuse(validate29, instancePath+path114, 92);
 }
 else {
 if(isLonger(data1, 20000)){
-return refuse(validate29, instancePath+path113, 93);
+return refuse(validate29, instancePath+path114, 93);
 }
 }
 }
 else {
-return refuse(validate29, instancePath+path113, 1);
+return refuse(validate29, instancePath+path114, 1);
 }
 }
 }
@@ -8325,16 +8341,16 @@ let data2 = data.options;
 if(true){
 if(isString(data2)){
 if(!pattern68.test(data2)){
-return refuse(validate29, instancePath+path174, 94);
+return refuse(validate29, instancePath+path175, 94);
 }
 else {
 if(isLonger(data2, 5000)){
-return refuse(validate29, instancePath+path174, 95);
+return refuse(validate29, instancePath+path175, 95);
 }
 }
 }
 else {
-return refuse(validate29, instancePath+path174, 1);
+return refuse(validate29, instancePath+path175, 1);
 }
 }
 }
@@ -8359,7 +8375,7 @@ let data4 = data3.except;
 if(true){
 if(isArray(data4)){
 if(data4.length > 100){
-return refuse(validate29, instancePath+path175, 37);
+return refuse(validate29, instancePath+path176, 37);
 }
 else {
 const len0 = data4.length;
@@ -8368,16 +8384,16 @@ let data5 = data4[i0];
 if(true){
 if(isString(data5)){
 if(!pattern67.test(data5)){
-return refuse(validate29, instancePath+path176 + i0, 92);
+return refuse(validate29, instancePath+path177 + i0, 92);
 }
 else {
 if(isLonger(data5, 20000)){
-return refuse(validate29, instancePath+path176 + i0, 93);
+return refuse(validate29, instancePath+path177 + i0, 93);
 }
 }
 }
 else {
-return refuse(validate29, instancePath+path176 + i0, 1);
+return refuse(validate29, instancePath+path177 + i0, 1);
 }
 }
 if(!true){
@@ -8387,7 +8403,7 @@ break;
 }
 }
 else {
-return refuse(validate29, instancePath+path175, 14);
+return refuse(validate29, instancePath+path176, 14);
 }
 }
 }
@@ -8463,16 +8479,16 @@ let data0 = data.path;
 if(true){
 if(isString(data0)){
 if(!pattern45.test(data0)){
-return refuse(validate30, instancePath+path69, 71);
+return refuse(validate30, instancePath+path70, 71);
 }
 else {
 if(isLonger(data0, 4096)){
-return refuse(validate30, instancePath+path69, 34);
+return refuse(validate30, instancePath+path70, 34);
 }
 }
 }
 else {
-return refuse(validate30, instancePath+path69, 1);
+return refuse(validate30, instancePath+path70, 1);
 }
 }
 }
@@ -8484,16 +8500,16 @@ let data1 = data.keyPath;
 if(true){
 if(isString(data1)){
 if(!pattern45.test(data1)){
-return refuse(validate30, instancePath+path177, 71);
+return refuse(validate30, instancePath+path178, 71);
 }
 else {
 if(isLonger(data1, 4096)){
-return refuse(validate30, instancePath+path177, 34);
+return refuse(validate30, instancePath+path178, 34);
 }
 }
 }
 else {
-return refuse(validate30, instancePath+path177, 1);
+return refuse(validate30, instancePath+path178, 1);
 }
 }
 }
@@ -8506,12 +8522,12 @@ if(true){
 if(isTable(data2)){
 let missing1;
 if(((data2.certificate === undefined) && (missing1 = "certificate")) || ((data2.key === undefined) && (missing1 = "key"))){
-return refuse(validate30, instancePath+path178, lacking(missing1));
+return refuse(validate30, instancePath+path179, lacking(missing1));
 }
 else {
 for(const key1 in data2){
 if(!((key1 === "certificate") || (key1 === "key"))){
-return refuse(validate30, instancePath+path178, 0);
+return refuse(validate30, instancePath+path179, 0);
 break;
 }
 }
@@ -8521,31 +8537,10 @@ let data3 = data2.certificate;
 if(true){
 if(isString(data3)){
 if(isLonger(data3, 100000)){
-return refuse(validate30, instancePath+path179, 96);
-}
-else {
-if(data3.length < 1){
-return refuse(validate30, instancePath+path179, 21);
-}
-}
-}
-else {
-return refuse(validate30, instancePath+path179, 1);
-}
-}
-}
-else {
-}
-if(true){
-if(data2.key !== undefined){
-let data4 = data2.key;
-if(true){
-if(isString(data4)){
-if(isLonger(data4, 100000)){
 return refuse(validate30, instancePath+path180, 96);
 }
 else {
-if(data4.length < 1){
+if(data3.length < 1){
 return refuse(validate30, instancePath+path180, 21);
 }
 }
@@ -8557,12 +8552,33 @@ return refuse(validate30, instancePath+path180, 1);
 }
 else {
 }
+if(true){
+if(data2.key !== undefined){
+let data4 = data2.key;
+if(true){
+if(isString(data4)){
+if(isLonger(data4, 100000)){
+return refuse(validate30, instancePath+path181, 96);
+}
+else {
+if(data4.length < 1){
+return refuse(validate30, instancePath+path181, 21);
+}
+}
+}
+else {
+return refuse(validate30, instancePath+path181, 1);
+}
+}
+}
+else {
+}
 }
 }
 }
 }
 else {
-return refuse(validate30, instancePath+path178, 18);
+return refuse(validate30, instancePath+path179, 18);
 }
 }
 }
@@ -8575,12 +8591,12 @@ if(true){
 if(isTable(data5)){
 let missing2;
 if(((data5.certificate === undefined) && (missing2 = "certificate")) || ((data5.key === undefined) && (missing2 = "key"))){
-return refuse(validate30, instancePath+path181, lacking(missing2));
+return refuse(validate30, instancePath+path182, lacking(missing2));
 }
 else {
 for(const key2 in data5){
 if(!((key2 === "certificate") || (key2 === "key"))){
-return refuse(validate30, instancePath+path181, 0);
+return refuse(validate30, instancePath+path182, 0);
 break;
 }
 }
@@ -8590,31 +8606,10 @@ let data6 = data5.certificate;
 if(true){
 if(isString(data6)){
 if(isLonger(data6, 100000)){
-return refuse(validate30, instancePath+path182, 96);
-}
-else {
-if(data6.length < 1){
-return refuse(validate30, instancePath+path182, 21);
-}
-}
-}
-else {
-return refuse(validate30, instancePath+path182, 1);
-}
-}
-}
-else {
-}
-if(true){
-if(data5.key !== undefined){
-let data7 = data5.key;
-if(true){
-if(isString(data7)){
-if(isLonger(data7, 100000)){
 return refuse(validate30, instancePath+path183, 96);
 }
 else {
-if(data7.length < 1){
+if(data6.length < 1){
 return refuse(validate30, instancePath+path183, 21);
 }
 }
@@ -8626,12 +8621,33 @@ return refuse(validate30, instancePath+path183, 1);
 }
 else {
 }
+if(true){
+if(data5.key !== undefined){
+let data7 = data5.key;
+if(true){
+if(isString(data7)){
+if(isLonger(data7, 100000)){
+return refuse(validate30, instancePath+path184, 96);
+}
+else {
+if(data7.length < 1){
+return refuse(validate30, instancePath+path184, 21);
+}
+}
+}
+else {
+return refuse(validate30, instancePath+path184, 1);
+}
+}
+}
+else {
+}
 }
 }
 }
 }
 else {
-return refuse(validate30, instancePath+path181, 18);
+return refuse(validate30, instancePath+path182, 18);
 }
 }
 }
@@ -8641,10 +8657,10 @@ if(true){
 if(data.from !== undefined){
 let data8 = data.from;
 if(!isString(data8)){
-return refuse(validate30, instancePath+path184, 1);
+return refuse(validate30, instancePath+path185, 1);
 }
 if("controller" !== data8){
-return refuse(validate30, instancePath+path184, 2);
+return refuse(validate30, instancePath+path185, 2);
 }
 }
 else {
@@ -8655,11 +8671,11 @@ let data9 = data.trusted;
 if(true){
 if(isString(data9)){
 if(isLonger(data9, 100000)){
-return refuse(validate30, instancePath+path154, 96);
+return refuse(validate30, instancePath+path155, 96);
 }
 }
 else {
-return refuse(validate30, instancePath+path154, 1);
+return refuse(validate30, instancePath+path155, 1);
 }
 }
 }
@@ -8670,7 +8686,7 @@ let data10 = data.names;
 if(true){
 if(isArray(data10)){
 if(data10.length > 100){
-return refuse(validate30, instancePath+path185, 37);
+return refuse(validate30, instancePath+path186, 37);
 }
 else {
 const len0 = data10.length;
@@ -8679,16 +8695,16 @@ let data11 = data10[i0];
 if(true){
 if(isString(data11)){
 if(!pattern72.test(data11)){
-return refuse(validate30, instancePath+path186 + i0, 97);
+return refuse(validate30, instancePath+path187 + i0, 97);
 }
 else {
 if(isLonger(data11, 253)){
-return refuse(validate30, instancePath+path186 + i0, 54);
+return refuse(validate30, instancePath+path187 + i0, 54);
 }
 }
 }
 else {
-return refuse(validate30, instancePath+path186 + i0, 1);
+return refuse(validate30, instancePath+path187 + i0, 1);
 }
 }
 if(!true){
@@ -8698,7 +8714,7 @@ break;
 }
 }
 else {
-return refuse(validate30, instancePath+path185, 14);
+return refuse(validate30, instancePath+path186, 14);
 }
 }
 if(true){
@@ -8706,17 +8722,17 @@ let data12 = data.usages;
 if(true){
 if(isArray(data12)){
 if(data12.length < 1){
-return refuse(validate30, instancePath+path187, 42);
+return refuse(validate30, instancePath+path188, 42);
 }
 else {
 const len1 = data12.length;
 for(let i1=0; i1<len1; i1++){
 let data13 = data12[i1];
 if(!isString(data13)){
-return refuse(validate30, instancePath+path188 + i1, 1);
+return refuse(validate30, instancePath+path189 + i1, 1);
 }
 if(!((data13 === "server") || (data13 === "client"))){
-return refuse(validate30, instancePath+path188 + i1, 50);
+return refuse(validate30, instancePath+path189 + i1, 50);
 }
 if(!true){
 break;
@@ -8725,30 +8741,30 @@ break;
 }
 }
 else {
-return refuse(validate30, instancePath+path187, 14);
+return refuse(validate30, instancePath+path188, 14);
 }
 }
 if(true){
 let data14 = data.keyType;
 if(!isString(data14)){
-return refuse(validate30, instancePath+path189, 1);
+return refuse(validate30, instancePath+path190, 1);
 }
 if(!(((data14 === "ec") || (data14 === "rsa")) || (data14 === "ed25519"))){
-return refuse(validate30, instancePath+path189, 50);
+return refuse(validate30, instancePath+path190, 50);
 }
 if(true){
 let data15 = data.days;
 if(!(isInteger(data15))){
-return refuse(validate30, instancePath+path190, 3);
+return refuse(validate30, instancePath+path191, 3);
 }
 if(true){
 if(isNumber(data15)){
 if(data15 > 3650 || isNaN(data15)){
-return refuse(validate30, instancePath+path190, 98);
+return refuse(validate30, instancePath+path191, 98);
 }
 else {
 if(data15 < 1 || isNaN(data15)){
-return refuse(validate30, instancePath+path190, 5);
+return refuse(validate30, instancePath+path191, 5);
 }
 }
 }
@@ -8757,16 +8773,16 @@ if(true){
 if(data.renewDays !== undefined){
 let data16 = data.renewDays;
 if(!(isInteger(data16))){
-return refuse(validate30, instancePath+path191, 3);
+return refuse(validate30, instancePath+path192, 3);
 }
 if(true){
 if(isNumber(data16)){
 if(data16 > 3649 || isNaN(data16)){
-return refuse(validate30, instancePath+path191, 99);
+return refuse(validate30, instancePath+path192, 99);
 }
 else {
 if(data16 < 1 || isNaN(data16)){
-return refuse(validate30, instancePath+path191, 5);
+return refuse(validate30, instancePath+path192, 5);
 }
 }
 }
@@ -8780,27 +8796,27 @@ let data17 = data.ports;
 if(true){
 if(isArray(data17)){
 if(data17.length > 16){
-return refuse(validate30, instancePath+path78, 38);
+return refuse(validate30, instancePath+path79, 38);
 }
 else {
 if(data17.length < 1){
-return refuse(validate30, instancePath+path78, 42);
+return refuse(validate30, instancePath+path79, 42);
 }
 else {
 const len2 = data17.length;
 for(let i2=0; i2<len2; i2++){
 let data18 = data17[i2];
 if(!(isInteger(data18))){
-return refuse(validate30, instancePath+path79 + i2, 3);
+return refuse(validate30, instancePath+path80 + i2, 3);
 }
 if(true){
 if(isNumber(data18)){
 if(data18 > 65535 || isNaN(data18)){
-return refuse(validate30, instancePath+path79 + i2, 44);
+return refuse(validate30, instancePath+path80 + i2, 44);
 }
 else {
 if(data18 < 1 || isNaN(data18)){
-return refuse(validate30, instancePath+path79 + i2, 5);
+return refuse(validate30, instancePath+path80 + i2, 5);
 }
 }
 }
@@ -8813,7 +8829,7 @@ break;
 }
 }
 else {
-return refuse(validate30, instancePath+path78, 14);
+return refuse(validate30, instancePath+path79, 14);
 }
 }
 }
@@ -8824,11 +8840,11 @@ let data19 = data.owner;
 if(true){
 if(isString(data19)){
 if(!pattern62.test(data19)){
-return refuse(validate30, instancePath+path163, 87);
+return refuse(validate30, instancePath+path164, 87);
 }
 }
 else {
-return refuse(validate30, instancePath+path163, 1);
+return refuse(validate30, instancePath+path164, 1);
 }
 }
 if(true){
@@ -8836,26 +8852,26 @@ let data20 = data.group;
 if(true){
 if(isString(data20)){
 if(!pattern62.test(data20)){
-return refuse(validate30, instancePath+path76, 87);
+return refuse(validate30, instancePath+path77, 87);
 }
 }
 else {
-return refuse(validate30, instancePath+path76, 1);
+return refuse(validate30, instancePath+path77, 1);
 }
 }
 if(true){
 let data21 = data.mode;
 if(!(isInteger(data21))){
-return refuse(validate30, instancePath+path158, 3);
+return refuse(validate30, instancePath+path159, 3);
 }
 if(true){
 if(isNumber(data21)){
 if(data21 > 4095 || isNaN(data21)){
-return refuse(validate30, instancePath+path158, 84);
+return refuse(validate30, instancePath+path159, 84);
 }
 else {
 if(data21 < 0 || isNaN(data21)){
-return refuse(validate30, instancePath+path158, 7);
+return refuse(validate30, instancePath+path159, 7);
 }
 }
 }
@@ -8863,16 +8879,16 @@ return refuse(validate30, instancePath+path158, 7);
 if(true){
 let data22 = data.keyMode;
 if(!(isInteger(data22))){
-return refuse(validate30, instancePath+path192, 3);
+return refuse(validate30, instancePath+path193, 3);
 }
 if(true){
 if(isNumber(data22)){
 if(data22 > 4095 || isNaN(data22)){
-return refuse(validate30, instancePath+path192, 84);
+return refuse(validate30, instancePath+path193, 84);
 }
 else {
 if(data22 < 0 || isNaN(data22)){
-return refuse(validate30, instancePath+path192, 7);
+return refuse(validate30, instancePath+path193, 7);
 }
 }
 }
@@ -8966,11 +8982,11 @@ const _errs4 = errors;
 if(true){
 if(isArray(data1)){
 if(data1.length > 256){
-return refuse(validate31, instancePath+path74, 52);
+return refuse(validate31, instancePath+path75, 52);
 }
 else {
 if(data1.length < 1){
-return refuse(validate31, instancePath+path74, 42);
+return refuse(validate31, instancePath+path75, 42);
 }
 else {
 var valid1 = true;
@@ -8981,11 +8997,11 @@ const _errs6 = errors;
 if(true){
 if(isString(data2)){
 if(isLonger(data2, 65536)){
-return refuse(validate31, instancePath+path75 + i0, 27);
+return refuse(validate31, instancePath+path76 + i0, 27);
 }
 }
 else {
-return refuse(validate31, instancePath+path75 + i0, 1);
+return refuse(validate31, instancePath+path76 + i0, 1);
 }
 }
 var valid1 = _errs6 === errors;
@@ -8997,7 +9013,7 @@ break;
 }
 }
 else {
-return refuse(validate31, instancePath+path74, 14);
+return refuse(validate31, instancePath+path75, 14);
 }
 }
 var valid0 = _errs4 === errors;
@@ -9012,11 +9028,11 @@ const _errs8 = errors;
 if(true){
 if(isArray(data3)){
 if(data3.length > 256){
-return refuse(validate31, instancePath+path193, 52);
+return refuse(validate31, instancePath+path194, 52);
 }
 else {
 if(data3.length < 1){
-return refuse(validate31, instancePath+path193, 42);
+return refuse(validate31, instancePath+path194, 42);
 }
 else {
 var valid2 = true;
@@ -9027,11 +9043,11 @@ const _errs10 = errors;
 if(true){
 if(isString(data4)){
 if(isLonger(data4, 65536)){
-return refuse(validate31, instancePath+path194 + i1, 27);
+return refuse(validate31, instancePath+path195 + i1, 27);
 }
 }
 else {
-return refuse(validate31, instancePath+path194 + i1, 1);
+return refuse(validate31, instancePath+path195 + i1, 1);
 }
 }
 var valid2 = _errs10 === errors;
@@ -9043,7 +9059,7 @@ break;
 }
 }
 else {
-return refuse(validate31, instancePath+path193, 14);
+return refuse(validate31, instancePath+path194, 14);
 }
 }
 var valid0 = _errs8 === errors;
@@ -9065,16 +9081,16 @@ const _errs14 = errors;
 if(true){
 if(isString(data6)){
 if(!pattern75.test(data6)){
-return refuse(validate31, instancePath+path195 + i2, 100);
+return refuse(validate31, instancePath+path196 + i2, 100);
 }
 else {
 if(isLonger(data6, 4200)){
-return refuse(validate31, instancePath+path195 + i2, 69);
+return refuse(validate31, instancePath+path196 + i2, 69);
 }
 }
 }
 else {
-return refuse(validate31, instancePath+path195 + i2, 1);
+return refuse(validate31, instancePath+path196 + i2, 1);
 }
 }
 var valid3 = _errs14 === errors;
@@ -9099,16 +9115,16 @@ const _errs16 = errors;
 if(true){
 if(isString(data7)){
 if(!pattern45.test(data7)){
-return refuse(validate31, instancePath+path196, 71);
+return refuse(validate31, instancePath+path197, 71);
 }
 else {
 if(isLonger(data7, 4096)){
-return refuse(validate31, instancePath+path196, 34);
+return refuse(validate31, instancePath+path197, 34);
 }
 }
 }
 else {
-return refuse(validate31, instancePath+path196, 1);
+return refuse(validate31, instancePath+path197, 1);
 }
 }
 var valid0 = _errs16 === errors;
@@ -9120,16 +9136,16 @@ if(valid0){
 let data8 = data.timeoutMs;
 const _errs18 = errors;
 if(!(isInteger(data8))){
-return refuse(validate31, instancePath+path65, 3);
+return refuse(validate31, instancePath+path66, 3);
 }
 if(errors === _errs18){
 if(isNumber(data8)){
 if(data8 > 604800000 || isNaN(data8)){
-return refuse(validate31, instancePath+path65, 101);
+return refuse(validate31, instancePath+path66, 101);
 }
 else {
 if(data8 < 1000 || isNaN(data8)){
-return refuse(validate31, instancePath+path65, 16);
+return refuse(validate31, instancePath+path66, 16);
 }
 }
 }
@@ -9142,11 +9158,11 @@ const _errs20 = errors;
 if(true){
 if(isString(data9)){
 if(!pattern62.test(data9)){
-return refuse(validate31, instancePath+path173, 87);
+return refuse(validate31, instancePath+path174, 87);
 }
 }
 else {
-return refuse(validate31, instancePath+path173, 1);
+return refuse(validate31, instancePath+path174, 1);
 }
 }
 var valid0 = _errs20 === errors;
@@ -9161,16 +9177,16 @@ const _errs22 = errors;
 if(true){
 if(isString(data10)){
 if(!pattern45.test(data10)){
-return refuse(validate31, instancePath+path197, 71);
+return refuse(validate31, instancePath+path198, 71);
 }
 else {
 if(isLonger(data10, 4096)){
-return refuse(validate31, instancePath+path197, 34);
+return refuse(validate31, instancePath+path198, 34);
 }
 }
 }
 else {
-return refuse(validate31, instancePath+path197, 1);
+return refuse(validate31, instancePath+path198, 1);
 }
 }
 var valid0 = _errs22 === errors;
@@ -9189,18 +9205,18 @@ const _errs26 = errors;
 if(true){
 if(isString(key1)){
 if(!pattern79.test(key1)){
-vErrors = noted(vErrors, instancePath+path198, 102);
+vErrors = noted(vErrors, instancePath+path199, 102);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path198, 1);
+vErrors = noted(vErrors, instancePath+path199, 1);
 errors++;
 }
 }
 var valid4 = _errs26 === errors;
 if(!valid4){
-vErrors = noted(vErrors, instancePath+path198, 65);
+vErrors = noted(vErrors, instancePath+path199, 65);
 errors++;
 validate31.errors = vErrors;
 return false;
@@ -9214,11 +9230,11 @@ const _errs29 = errors;
 if(true){
 if(isString(data12)){
 if(isLonger(data12, 65536)){
-return refuse(validate31, instancePath+path199 + key2.replace(/[~/]/g, escaped), 27);
+return refuse(validate31, instancePath+path200 + key2.replace(/[~/]/g, escaped), 27);
 }
 }
 else {
-return refuse(validate31, instancePath+path199 + key2.replace(/[~/]/g, escaped), 1);
+return refuse(validate31, instancePath+path200 + key2.replace(/[~/]/g, escaped), 1);
 }
 }
 var valid5 = _errs29 === errors;
@@ -9229,7 +9245,7 @@ break;
 }
 }
 else {
-return refuse(validate31, instancePath+path198, 18);
+return refuse(validate31, instancePath+path199, 18);
 }
 }
 var valid0 = _errs24 === errors;
@@ -9240,7 +9256,7 @@ var valid0 = true;
 if(valid0){
 const _errs31 = errors;
 if(typeof data.tty !== "boolean"){
-return refuse(validate31, instancePath+path88, 28);
+return refuse(validate31, instancePath+path89, 28);
 }
 var valid0 = _errs31 === errors;
 if(valid0){
@@ -9261,7 +9277,7 @@ const _errs35 = errors;
 if(true){
 if(isArray(data15)){
 if(data15.length > 256){
-return refuse(validate31, instancePath+path200, 52);
+return refuse(validate31, instancePath+path201, 52);
 }
 else {
 var valid6 = true;
@@ -9272,16 +9288,16 @@ const _errs37 = errors;
 if(true){
 if(isString(data16)){
 if(!pattern80.test(data16)){
-return refuse(validate31, instancePath+path201 + i3, 103);
+return refuse(validate31, instancePath+path202 + i3, 103);
 }
 else {
 if(isLonger(data16, 300)){
-return refuse(validate31, instancePath+path201 + i3, 13);
+return refuse(validate31, instancePath+path202 + i3, 13);
 }
 }
 }
 else {
-return refuse(validate31, instancePath+path201 + i3, 1);
+return refuse(validate31, instancePath+path202 + i3, 1);
 }
 }
 var valid6 = _errs37 === errors;
@@ -9292,7 +9308,7 @@ break;
 }
 }
 else {
-return refuse(validate31, instancePath+path200, 14);
+return refuse(validate31, instancePath+path201, 14);
 }
 }
 var valid0 = _errs35 === errors;
@@ -9304,10 +9320,10 @@ if(valid0){
 let data17 = data.onInterrupted;
 const _errs39 = errors;
 if(!isString(data17)){
-return refuse(validate31, instancePath+path202, 1);
+return refuse(validate31, instancePath+path203, 1);
 }
 if(!((data17 === "rerun") || (data17 === "fail"))){
-return refuse(validate31, instancePath+path202, 50);
+return refuse(validate31, instancePath+path203, 50);
 }
 var valid0 = _errs39 === errors;
 }
@@ -9410,16 +9426,16 @@ const _errs6 = errors;
 if(true){
 if(isString(data2)){
 if(!pattern45.test(data2)){
-return refuse(validate32, instancePath+path197, 71);
+return refuse(validate32, instancePath+path198, 71);
 }
 else {
 if(isLonger(data2, 4096)){
-return refuse(validate32, instancePath+path197, 34);
+return refuse(validate32, instancePath+path198, 34);
 }
 }
 }
 else {
-return refuse(validate32, instancePath+path197, 1);
+return refuse(validate32, instancePath+path198, 1);
 }
 }
 var valid0 = _errs6 === errors;
@@ -9437,18 +9453,18 @@ const _errs10 = errors;
 if(true){
 if(isString(key1)){
 if(!pattern79.test(key1)){
-vErrors = noted(vErrors, instancePath+path198, 102);
+vErrors = noted(vErrors, instancePath+path199, 102);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path198, 1);
+vErrors = noted(vErrors, instancePath+path199, 1);
 errors++;
 }
 }
 var valid1 = _errs10 === errors;
 if(!valid1){
-vErrors = noted(vErrors, instancePath+path198, 65);
+vErrors = noted(vErrors, instancePath+path199, 65);
 errors++;
 validate32.errors = vErrors;
 return false;
@@ -9462,11 +9478,11 @@ const _errs13 = errors;
 if(true){
 if(isString(data4)){
 if(isLonger(data4, 65536)){
-return refuse(validate32, instancePath+path199 + key2.replace(/[~/]/g, escaped), 27);
+return refuse(validate32, instancePath+path200 + key2.replace(/[~/]/g, escaped), 27);
 }
 }
 else {
-return refuse(validate32, instancePath+path199 + key2.replace(/[~/]/g, escaped), 1);
+return refuse(validate32, instancePath+path200 + key2.replace(/[~/]/g, escaped), 1);
 }
 }
 var valid2 = _errs13 === errors;
@@ -9477,7 +9493,7 @@ break;
 }
 }
 else {
-return refuse(validate32, instancePath+path198, 18);
+return refuse(validate32, instancePath+path199, 18);
 }
 }
 var valid0 = _errs8 === errors;
@@ -9485,16 +9501,16 @@ if(valid0){
 let data5 = data.timeoutMs;
 const _errs15 = errors;
 if(!(isInteger(data5))){
-return refuse(validate32, instancePath+path65, 3);
+return refuse(validate32, instancePath+path66, 3);
 }
 if(errors === _errs15){
 if(isNumber(data5)){
 if(data5 > 86400000 || isNaN(data5)){
-return refuse(validate32, instancePath+path65, 58);
+return refuse(validate32, instancePath+path66, 58);
 }
 else {
 if(data5 < 1000 || isNaN(data5)){
-return refuse(validate32, instancePath+path65, 16);
+return refuse(validate32, instancePath+path66, 16);
 }
 }
 }
@@ -9595,16 +9611,16 @@ const _errs4 = errors;
 if(true){
 if(isString(data1)){
 if(!pattern85.test(data1)){
-return refuse(validate33, instancePath+path203, 105);
+return refuse(validate33, instancePath+path204, 105);
 }
 else {
 if(isLonger(data1, 1024)){
-return refuse(validate33, instancePath+path203, 40);
+return refuse(validate33, instancePath+path204, 40);
 }
 }
 }
 else {
-return refuse(validate33, instancePath+path203, 1);
+return refuse(validate33, instancePath+path204, 1);
 }
 }
 var valid0 = _errs4 === errors;
@@ -9620,13 +9636,13 @@ if(true){
 if(isTable(data2)){
 let missing1;
 if((data2.sha256 === undefined) && (missing1 = "sha256")){
-return refuse(validate33, instancePath+path204, lacking(missing1));
+return refuse(validate33, instancePath+path205, lacking(missing1));
 }
 else {
 const _errs8 = errors;
 for(const key1 in data2){
 if(!((key1 === "sha256") || (key1 === "id"))){
-return refuse(validate33, instancePath+path204, 0);
+return refuse(validate33, instancePath+path205, 0);
 break;
 }
 }
@@ -9637,11 +9653,11 @@ const _errs9 = errors;
 if(true){
 if(isString(data3)){
 if(!pattern5.test(data3)){
-return refuse(validate33, instancePath+path205, 8);
+return refuse(validate33, instancePath+path206, 8);
 }
 }
 else {
-return refuse(validate33, instancePath+path205, 1);
+return refuse(validate33, instancePath+path206, 1);
 }
 }
 var valid1 = _errs9 === errors;
@@ -9656,11 +9672,11 @@ const _errs11 = errors;
 if(true){
 if(isString(data4)){
 if(!pattern5.test(data4)){
-return refuse(validate33, instancePath+path206, 8);
+return refuse(validate33, instancePath+path207, 8);
 }
 }
 else {
-return refuse(validate33, instancePath+path206, 1);
+return refuse(validate33, instancePath+path207, 1);
 }
 }
 var valid1 = _errs11 === errors;
@@ -9673,7 +9689,7 @@ var valid1 = true;
 }
 }
 else {
-return refuse(validate33, instancePath+path204, 18);
+return refuse(validate33, instancePath+path205, 18);
 }
 }
 var valid0 = _errs6 === errors;
@@ -9685,10 +9701,10 @@ if(valid0){
 let data5 = data.engine;
 const _errs13 = errors;
 if(!isString(data5)){
-return refuse(validate33, instancePath+path207, 1);
+return refuse(validate33, instancePath+path208, 1);
 }
 if(!((data5 === "podman") || (data5 === "docker"))){
-return refuse(validate33, instancePath+path207, 50);
+return refuse(validate33, instancePath+path208, 50);
 }
 var valid0 = _errs13 === errors;
 if(valid0){
@@ -9697,7 +9713,7 @@ const _errs15 = errors;
 if(true){
 if(isArray(data6)){
 if(data6.length > 256){
-return refuse(validate33, instancePath+path87, 52);
+return refuse(validate33, instancePath+path88, 52);
 }
 else {
 var valid2 = true;
@@ -9708,16 +9724,16 @@ const _errs17 = errors;
 if(true){
 if(isString(data7)){
 if(!pattern88.test(data7)){
-return refuse(validate33, instancePath+path166 + i0, 106);
+return refuse(validate33, instancePath+path167 + i0, 106);
 }
 else {
 if(isLonger(data7, 4096)){
-return refuse(validate33, instancePath+path166 + i0, 34);
+return refuse(validate33, instancePath+path167 + i0, 34);
 }
 }
 }
 else {
-return refuse(validate33, instancePath+path166 + i0, 1);
+return refuse(validate33, instancePath+path167 + i0, 1);
 }
 }
 var valid2 = _errs17 === errors;
@@ -9728,7 +9744,7 @@ break;
 }
 }
 else {
-return refuse(validate33, instancePath+path87, 14);
+return refuse(validate33, instancePath+path88, 14);
 }
 }
 var valid0 = _errs15 === errors;
@@ -9742,18 +9758,18 @@ const _errs21 = errors;
 if(true){
 if(isString(key2)){
 if(!pattern79.test(key2)){
-vErrors = noted(vErrors, instancePath+path198, 102);
+vErrors = noted(vErrors, instancePath+path199, 102);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path198, 1);
+vErrors = noted(vErrors, instancePath+path199, 1);
 errors++;
 }
 }
 var valid3 = _errs21 === errors;
 if(!valid3){
-vErrors = noted(vErrors, instancePath+path198, 65);
+vErrors = noted(vErrors, instancePath+path199, 65);
 errors++;
 validate33.errors = vErrors;
 return false;
@@ -9767,16 +9783,16 @@ const _errs24 = errors;
 if(true){
 if(isString(data9)){
 if(!pattern88.test(data9)){
-return refuse(validate33, instancePath+path199 + key3.replace(/[~/]/g, escaped), 106);
+return refuse(validate33, instancePath+path200 + key3.replace(/[~/]/g, escaped), 106);
 }
 else {
 if(isLonger(data9, 32768)){
-return refuse(validate33, instancePath+path199 + key3.replace(/[~/]/g, escaped), 19);
+return refuse(validate33, instancePath+path200 + key3.replace(/[~/]/g, escaped), 19);
 }
 }
 }
 else {
-return refuse(validate33, instancePath+path199 + key3.replace(/[~/]/g, escaped), 1);
+return refuse(validate33, instancePath+path200 + key3.replace(/[~/]/g, escaped), 1);
 }
 }
 var valid4 = _errs24 === errors;
@@ -9787,7 +9803,7 @@ break;
 }
 }
 else {
-return refuse(validate33, instancePath+path198, 18);
+return refuse(validate33, instancePath+path199, 18);
 }
 }
 var valid0 = _errs19 === errors;
@@ -9797,7 +9813,7 @@ const _errs26 = errors;
 if(true){
 if(isArray(data10)){
 if(data10.length > 100){
-return refuse(validate33, instancePath+path78, 37);
+return refuse(validate33, instancePath+path79, 37);
 }
 else {
 var valid5 = true;
@@ -9808,7 +9824,7 @@ const _errs28 = errors;
 const _errs30 = errors;
 if(isString(data11)){
 if(!pattern88.test(data11)){
-return refuse(validate33, instancePath+path79 + i1, 106);
+return refuse(validate33, instancePath+path80 + i1, 106);
 }
 }
 var valid6 = _errs30 === errors;
@@ -9816,7 +9832,7 @@ if(valid6){
 const _errs31 = errors;
 if(isString(data11)){
 if(!pattern92.test(data11)){
-return refuse(validate33, instancePath+path79 + i1, 107);
+return refuse(validate33, instancePath+path80 + i1, 107);
 }
 }
 var valid6 = _errs31 === errors;
@@ -9824,11 +9840,11 @@ var valid6 = _errs31 === errors;
 if(errors === _errs28){
 if(isString(data11)){
 if(isLonger(data11, 4096)){
-return refuse(validate33, instancePath+path79 + i1, 34);
+return refuse(validate33, instancePath+path80 + i1, 34);
 }
 }
 else {
-return refuse(validate33, instancePath+path79 + i1, 1);
+return refuse(validate33, instancePath+path80 + i1, 1);
 }
 }
 var valid5 = _errs28 === errors;
@@ -9839,7 +9855,7 @@ break;
 }
 }
 else {
-return refuse(validate33, instancePath+path78, 14);
+return refuse(validate33, instancePath+path79, 14);
 }
 }
 var valid0 = _errs26 === errors;
@@ -9849,7 +9865,7 @@ const _errs32 = errors;
 if(true){
 if(isArray(data12)){
 if(data12.length > 100){
-return refuse(validate33, instancePath+path208, 37);
+return refuse(validate33, instancePath+path209, 37);
 }
 else {
 var valid7 = true;
@@ -9860,7 +9876,7 @@ const _errs34 = errors;
 const _errs36 = errors;
 if(isString(data13)){
 if(!pattern88.test(data13)){
-return refuse(validate33, instancePath+path209 + i2, 106);
+return refuse(validate33, instancePath+path210 + i2, 106);
 }
 }
 var valid8 = _errs36 === errors;
@@ -9868,7 +9884,7 @@ if(valid8){
 const _errs37 = errors;
 if(isString(data13)){
 if(!pattern94.test(data13)){
-return refuse(validate33, instancePath+path209 + i2, 108);
+return refuse(validate33, instancePath+path210 + i2, 108);
 }
 }
 var valid8 = _errs37 === errors;
@@ -9876,11 +9892,11 @@ var valid8 = _errs37 === errors;
 if(errors === _errs34){
 if(isString(data13)){
 if(isLonger(data13, 4096)){
-return refuse(validate33, instancePath+path209 + i2, 34);
+return refuse(validate33, instancePath+path210 + i2, 34);
 }
 }
 else {
-return refuse(validate33, instancePath+path209 + i2, 1);
+return refuse(validate33, instancePath+path210 + i2, 1);
 }
 }
 var valid7 = _errs34 === errors;
@@ -9891,7 +9907,7 @@ break;
 }
 }
 else {
-return refuse(validate33, instancePath+path208, 14);
+return refuse(validate33, instancePath+path209, 14);
 }
 }
 var valid0 = _errs32 === errors;
@@ -9902,7 +9918,7 @@ const _errs38 = errors;
 const _errs40 = errors;
 if(isString(data14)){
 if(!pattern88.test(data14)){
-return refuse(validate33, instancePath+path210, 106);
+return refuse(validate33, instancePath+path211, 106);
 }
 }
 var valid9 = _errs40 === errors;
@@ -9910,7 +9926,7 @@ if(valid9){
 const _errs41 = errors;
 if(isString(data14)){
 if(!pattern96.test(data14)){
-return refuse(validate33, instancePath+path210, 109);
+return refuse(validate33, instancePath+path211, 109);
 }
 }
 var valid9 = _errs41 === errors;
@@ -9918,11 +9934,11 @@ var valid9 = _errs41 === errors;
 if(errors === _errs38){
 if(isString(data14)){
 if(isLonger(data14, 4096)){
-return refuse(validate33, instancePath+path210, 34);
+return refuse(validate33, instancePath+path211, 34);
 }
 }
 else {
-return refuse(validate33, instancePath+path210, 1);
+return refuse(validate33, instancePath+path211, 1);
 }
 }
 var valid0 = _errs38 === errors;
@@ -9937,7 +9953,7 @@ const _errs42 = errors;
 const _errs44 = errors;
 if(isString(data15)){
 if(!pattern88.test(data15)){
-return refuse(validate33, instancePath+path173, 106);
+return refuse(validate33, instancePath+path174, 106);
 }
 }
 var valid10 = _errs44 === errors;
@@ -9945,7 +9961,7 @@ if(valid10){
 const _errs45 = errors;
 if(isString(data15)){
 if(!pattern98.test(data15)){
-return refuse(validate33, instancePath+path173, 110);
+return refuse(validate33, instancePath+path174, 110);
 }
 }
 var valid10 = _errs45 === errors;
@@ -9953,11 +9969,11 @@ var valid10 = _errs45 === errors;
 if(errors === _errs42){
 if(isString(data15)){
 if(isLonger(data15, 4096)){
-return refuse(validate33, instancePath+path173, 34);
+return refuse(validate33, instancePath+path174, 34);
 }
 }
 else {
-return refuse(validate33, instancePath+path173, 1);
+return refuse(validate33, instancePath+path174, 1);
 }
 }
 var valid0 = _errs42 === errors;
@@ -9977,7 +9993,7 @@ const _errs48 = errors;
 if(true){
 if(isArray(data17)){
 if(data17.length > 100){
-return refuse(validate33, instancePath+path174, 37);
+return refuse(validate33, instancePath+path175, 37);
 }
 else {
 var valid11 = true;
@@ -9988,16 +10004,16 @@ const _errs50 = errors;
 if(true){
 if(isString(data18)){
 if(!pattern88.test(data18)){
-return refuse(validate33, instancePath+path211 + i3, 106);
+return refuse(validate33, instancePath+path212 + i3, 106);
 }
 else {
 if(isLonger(data18, 4096)){
-return refuse(validate33, instancePath+path211 + i3, 34);
+return refuse(validate33, instancePath+path212 + i3, 34);
 }
 }
 }
 else {
-return refuse(validate33, instancePath+path211 + i3, 1);
+return refuse(validate33, instancePath+path212 + i3, 1);
 }
 }
 var valid11 = _errs50 === errors;
@@ -10008,7 +10024,7 @@ break;
 }
 }
 else {
-return refuse(validate33, instancePath+path174, 14);
+return refuse(validate33, instancePath+path175, 14);
 }
 }
 var valid0 = _errs48 === errors;
@@ -10018,7 +10034,7 @@ const _errs52 = errors;
 if(true){
 if(isArray(data19)){
 if(data19.length > 50){
-return refuse(validate33, instancePath+path212, 78);
+return refuse(validate33, instancePath+path213, 78);
 }
 else {
 var valid12 = true;
@@ -10029,7 +10045,7 @@ const _errs54 = errors;
 const _errs56 = errors;
 if(isString(data20)){
 if(!pattern88.test(data20)){
-return refuse(validate33, instancePath+path213 + i4, 106);
+return refuse(validate33, instancePath+path214 + i4, 106);
 }
 }
 var valid13 = _errs56 === errors;
@@ -10037,7 +10053,7 @@ if(valid13){
 const _errs57 = errors;
 if(isString(data20)){
 if(!pattern101.test(data20)){
-return refuse(validate33, instancePath+path213 + i4, 111);
+return refuse(validate33, instancePath+path214 + i4, 111);
 }
 }
 var valid13 = _errs57 === errors;
@@ -10045,11 +10061,11 @@ var valid13 = _errs57 === errors;
 if(errors === _errs54){
 if(isString(data20)){
 if(isLonger(data20, 4096)){
-return refuse(validate33, instancePath+path213 + i4, 34);
+return refuse(validate33, instancePath+path214 + i4, 34);
 }
 }
 else {
-return refuse(validate33, instancePath+path213 + i4, 1);
+return refuse(validate33, instancePath+path214 + i4, 1);
 }
 }
 var valid12 = _errs54 === errors;
@@ -10060,7 +10076,7 @@ break;
 }
 }
 else {
-return refuse(validate33, instancePath+path212, 14);
+return refuse(validate33, instancePath+path213, 14);
 }
 }
 var valid0 = _errs52 === errors;
@@ -10068,16 +10084,16 @@ if(valid0){
 let data21 = data.stopSeconds;
 const _errs58 = errors;
 if(!(isInteger(data21))){
-return refuse(validate33, instancePath+path214, 3);
+return refuse(validate33, instancePath+path215, 3);
 }
 if(errors === _errs58){
 if(isNumber(data21)){
 if(data21 > 86400 || isNaN(data21)){
-return refuse(validate33, instancePath+path214, 112);
+return refuse(validate33, instancePath+path215, 112);
 }
 else {
 if(data21 < 1 || isNaN(data21)){
-return refuse(validate33, instancePath+path214, 5);
+return refuse(validate33, instancePath+path215, 5);
 }
 }
 }
@@ -10163,11 +10179,11 @@ const _errs4 = errors;
 if(true){
 if(isString(data1)){
 if(isLonger(data1, 200)){
-return refuse(validate34, instancePath+path215, 25);
+return refuse(validate34, instancePath+path216, 25);
 }
 }
 else {
-return refuse(validate34, instancePath+path215, 1);
+return refuse(validate34, instancePath+path216, 1);
 }
 }
 var valid0 = _errs4 === errors;
@@ -10181,11 +10197,11 @@ const _errs6 = errors;
 if(true){
 if(isString(data2)){
 if(!pattern66.test(data2)){
-return refuse(validate34, instancePath+path173, 91);
+return refuse(validate34, instancePath+path174, 91);
 }
 }
 else {
-return refuse(validate34, instancePath+path173, 1);
+return refuse(validate34, instancePath+path174, 1);
 }
 }
 var valid0 = _errs6 === errors;
@@ -10196,21 +10212,21 @@ const _errs8 = errors;
 if(true){
 if(isString(data3)){
 if(!pattern104.test(data3)){
-return refuse(validate34, instancePath+path87, 114);
+return refuse(validate34, instancePath+path88, 114);
 }
 else {
 if(isLonger(data3, 5000)){
-return refuse(validate34, instancePath+path87, 95);
+return refuse(validate34, instancePath+path88, 95);
 }
 else {
 if(data3.length < 1){
-return refuse(validate34, instancePath+path87, 21);
+return refuse(validate34, instancePath+path88, 21);
 }
 }
 }
 }
 else {
-return refuse(validate34, instancePath+path87, 1);
+return refuse(validate34, instancePath+path88, 1);
 }
 }
 var valid0 = _errs8 === errors;
@@ -10229,18 +10245,18 @@ const _errs12 = errors;
 if(true){
 if(isString(key1)){
 if(!pattern79.test(key1)){
-vErrors = noted(vErrors, instancePath+path198, 102);
+vErrors = noted(vErrors, instancePath+path199, 102);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path198, 1);
+vErrors = noted(vErrors, instancePath+path199, 1);
 errors++;
 }
 }
 var valid1 = _errs12 === errors;
 if(!valid1){
-vErrors = noted(vErrors, instancePath+path198, 65);
+vErrors = noted(vErrors, instancePath+path199, 65);
 errors++;
 validate34.errors = vErrors;
 return false;
@@ -10254,16 +10270,16 @@ const _errs15 = errors;
 if(true){
 if(isString(data5)){
 if(!pattern104.test(data5)){
-return refuse(validate34, instancePath+path199 + key2.replace(/[~/]/g, escaped), 114);
+return refuse(validate34, instancePath+path200 + key2.replace(/[~/]/g, escaped), 114);
 }
 else {
 if(isLonger(data5, 1000)){
-return refuse(validate34, instancePath+path199 + key2.replace(/[~/]/g, escaped), 115);
+return refuse(validate34, instancePath+path200 + key2.replace(/[~/]/g, escaped), 115);
 }
 }
 }
 else {
-return refuse(validate34, instancePath+path199 + key2.replace(/[~/]/g, escaped), 1);
+return refuse(validate34, instancePath+path200 + key2.replace(/[~/]/g, escaped), 1);
 }
 }
 var valid2 = _errs15 === errors;
@@ -10274,7 +10290,7 @@ break;
 }
 }
 else {
-return refuse(validate34, instancePath+path198, 18);
+return refuse(validate34, instancePath+path199, 18);
 }
 }
 var valid0 = _errs10 === errors;
@@ -10322,16 +10338,16 @@ let data0 = data.path;
 if(true){
 if(isString(data0)){
 if(!pattern45.test(data0)){
-return refuse(validate35, instancePath+path69, 71);
+return refuse(validate35, instancePath+path70, 71);
 }
 else {
 if(isLonger(data0, 4096)){
-return refuse(validate35, instancePath+path69, 34);
+return refuse(validate35, instancePath+path70, 34);
 }
 }
 }
 else {
-return refuse(validate35, instancePath+path69, 1);
+return refuse(validate35, instancePath+path70, 1);
 }
 }
 }
@@ -10343,11 +10359,11 @@ let data1 = data.owner;
 if(true){
 if(isString(data1)){
 if(!pattern62.test(data1)){
-return refuse(validate35, instancePath+path163, 87);
+return refuse(validate35, instancePath+path164, 87);
 }
 }
 else {
-return refuse(validate35, instancePath+path163, 1);
+return refuse(validate35, instancePath+path164, 1);
 }
 }
 }
@@ -10359,11 +10375,11 @@ let data2 = data.group;
 if(true){
 if(isString(data2)){
 if(!pattern62.test(data2)){
-return refuse(validate35, instancePath+path76, 87);
+return refuse(validate35, instancePath+path77, 87);
 }
 }
 else {
-return refuse(validate35, instancePath+path76, 1);
+return refuse(validate35, instancePath+path77, 1);
 }
 }
 }
@@ -10373,16 +10389,16 @@ if(true){
 if(data.mode !== undefined){
 let data3 = data.mode;
 if(!(isInteger(data3))){
-return refuse(validate35, instancePath+path158, 3);
+return refuse(validate35, instancePath+path159, 3);
 }
 if(true){
 if(isNumber(data3)){
 if(data3 > 4095 || isNaN(data3)){
-return refuse(validate35, instancePath+path158, 84);
+return refuse(validate35, instancePath+path159, 84);
 }
 else {
 if(data3 < 0 || isNaN(data3)){
-return refuse(validate35, instancePath+path158, 7);
+return refuse(validate35, instancePath+path159, 7);
 }
 }
 }
@@ -10463,12 +10479,12 @@ const _errs6 = errors;
 if(true){
 if(isString(data1)){
 if(!pattern110.test(data1)){
-vErrors = noted(vErrors, instancePath+path93, 116);
+vErrors = noted(vErrors, instancePath+path94, 116);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path93, 1);
+vErrors = noted(vErrors, instancePath+path94, 1);
 errors++;
 }
 }
@@ -10476,17 +10492,17 @@ var _valid0 = _errs6 === errors;
 valid1 = valid1 || _valid0;
 const _errs8 = errors;
 if(typeof data1 !== "boolean"){
-vErrors = noted(vErrors, instancePath+path93, 28);
+vErrors = noted(vErrors, instancePath+path94, 28);
 errors++;
 }
 if(false !== data1){
-vErrors = noted(vErrors, instancePath+path93, 2);
+vErrors = noted(vErrors, instancePath+path94, 2);
 errors++;
 }
 var _valid0 = _errs8 === errors;
 valid1 = valid1 || _valid0;
 if(!valid1){
-vErrors = noted(vErrors, instancePath+path93, 10);
+vErrors = noted(vErrors, instancePath+path94, 10);
 errors++;
 validate36.errors = vErrors;
 return false;
@@ -10571,11 +10587,11 @@ let data1 = data.urls;
 if(true){
 if(isArray(data1)){
 if(data1.length > 20){
-return refuse(validate37, instancePath+path216, 75);
+return refuse(validate37, instancePath+path217, 75);
 }
 else {
 if(data1.length < 1){
-return refuse(validate37, instancePath+path216, 42);
+return refuse(validate37, instancePath+path217, 42);
 }
 else {
 const len0 = data1.length;
@@ -10584,16 +10600,16 @@ let data2 = data1[i0];
 if(true){
 if(isString(data2)){
 if(!pattern113.test(data2)){
-return refuse(validate37, instancePath+path217 + i0, 118);
+return refuse(validate37, instancePath+path218 + i0, 118);
 }
 else {
 if(isLonger(data2, 1024)){
-return refuse(validate37, instancePath+path217 + i0, 40);
+return refuse(validate37, instancePath+path218 + i0, 40);
 }
 }
 }
 else {
-return refuse(validate37, instancePath+path217 + i0, 1);
+return refuse(validate37, instancePath+path218 + i0, 1);
 }
 }
 if(!true){
@@ -10604,7 +10620,7 @@ break;
 }
 }
 else {
-return refuse(validate37, instancePath+path216, 14);
+return refuse(validate37, instancePath+path217, 14);
 }
 }
 }
@@ -10616,31 +10632,10 @@ let data3 = data.metalink;
 if(true){
 if(isString(data3)){
 if(!pattern113.test(data3)){
-return refuse(validate37, instancePath+path218, 118);
-}
-else {
-if(isLonger(data3, 1024)){
-return refuse(validate37, instancePath+path218, 40);
-}
-}
-}
-else {
-return refuse(validate37, instancePath+path218, 1);
-}
-}
-}
-else {
-}
-if(true){
-if(data.mirrorlist !== undefined){
-let data4 = data.mirrorlist;
-if(true){
-if(isString(data4)){
-if(!pattern113.test(data4)){
 return refuse(validate37, instancePath+path219, 118);
 }
 else {
-if(isLonger(data4, 1024)){
+if(isLonger(data3, 1024)){
 return refuse(validate37, instancePath+path219, 40);
 }
 }
@@ -10653,21 +10648,42 @@ return refuse(validate37, instancePath+path219, 1);
 else {
 }
 if(true){
+if(data.mirrorlist !== undefined){
+let data4 = data.mirrorlist;
+if(true){
+if(isString(data4)){
+if(!pattern113.test(data4)){
+return refuse(validate37, instancePath+path220, 118);
+}
+else {
+if(isLonger(data4, 1024)){
+return refuse(validate37, instancePath+path220, 40);
+}
+}
+}
+else {
+return refuse(validate37, instancePath+path220, 1);
+}
+}
+}
+else {
+}
+if(true){
 if(data.key !== undefined){
 let data5 = data.key;
 if(true){
 if(isString(data5)){
 if(!pattern53.test(data5)){
-return refuse(validate37, instancePath+path113, 79);
+return refuse(validate37, instancePath+path114, 79);
 }
 else {
 if(isLonger(data5, 200000)){
-return refuse(validate37, instancePath+path113, 80);
+return refuse(validate37, instancePath+path114, 80);
 }
 }
 }
 else {
-return refuse(validate37, instancePath+path113, 1);
+return refuse(validate37, instancePath+path114, 1);
 }
 }
 }
@@ -10679,16 +10695,16 @@ let data6 = data.keyFile;
 if(true){
 if(isString(data6)){
 if(!pattern45.test(data6)){
-return refuse(validate37, instancePath+path153, 71);
+return refuse(validate37, instancePath+path154, 71);
 }
 else {
 if(isLonger(data6, 4096)){
-return refuse(validate37, instancePath+path153, 34);
+return refuse(validate37, instancePath+path154, 34);
 }
 }
 }
 else {
-return refuse(validate37, instancePath+path153, 1);
+return refuse(validate37, instancePath+path154, 1);
 }
 }
 }
@@ -10698,10 +10714,10 @@ if(true){
 if(data.trusted !== undefined){
 let data7 = data.trusted;
 if(typeof data7 !== "boolean"){
-return refuse(validate37, instancePath+path154, 28);
+return refuse(validate37, instancePath+path155, 28);
 }
 if(true !== data7){
-return refuse(validate37, instancePath+path154, 2);
+return refuse(validate37, instancePath+path155, 2);
 }
 }
 else {
@@ -10713,16 +10729,16 @@ return refuse(validate37, instancePath+"/signedMetadata", 28);
 if(true){
 let data9 = data.priority;
 if(!(isInteger(data9))){
-return refuse(validate37, instancePath+path220, 3);
+return refuse(validate37, instancePath+path221, 3);
 }
 if(true){
 if(isNumber(data9)){
 if(data9 > 99 || isNaN(data9)){
-return refuse(validate37, instancePath+path220, 119);
+return refuse(validate37, instancePath+path221, 119);
 }
 else {
 if(data9 < 1 || isNaN(data9)){
-return refuse(validate37, instancePath+path220, 5);
+return refuse(validate37, instancePath+path221, 5);
 }
 }
 }
@@ -10817,11 +10833,11 @@ let data2 = data.values;
 if(true){
 if(isArray(data2)){
 if(data2.length > 100){
-return refuse(validate38, instancePath+path221, 37);
+return refuse(validate38, instancePath+path222, 37);
 }
 else {
 if(data2.length < 1){
-return refuse(validate38, instancePath+path221, 42);
+return refuse(validate38, instancePath+path222, 42);
 }
 else {
 const len0 = data2.length;
@@ -10830,21 +10846,21 @@ let data3 = data2[i0];
 if(true){
 if(isString(data3)){
 if(!pattern119.test(data3)){
-return refuse(validate38, instancePath+path222 + i0, 121);
+return refuse(validate38, instancePath+path223 + i0, 121);
 }
 else {
 if(isLonger(data3, 4000)){
-return refuse(validate38, instancePath+path222 + i0, 122);
+return refuse(validate38, instancePath+path223 + i0, 122);
 }
 else {
 if(data3.length < 1){
-return refuse(validate38, instancePath+path222 + i0, 21);
+return refuse(validate38, instancePath+path223 + i0, 21);
 }
 }
 }
 }
 else {
-return refuse(validate38, instancePath+path222 + i0, 1);
+return refuse(validate38, instancePath+path223 + i0, 1);
 }
 }
 if(!true){
@@ -10855,7 +10871,7 @@ break;
 }
 }
 else {
-return refuse(validate38, instancePath+path221, 14);
+return refuse(validate38, instancePath+path222, 14);
 }
 }
 }
@@ -10864,16 +10880,16 @@ else {
 if(true){
 let data4 = data.ttl;
 if(!(isInteger(data4))){
-return refuse(validate38, instancePath+path223, 3);
+return refuse(validate38, instancePath+path224, 3);
 }
 if(true){
 if(isNumber(data4)){
 if(data4 > 2147483647 || isNaN(data4)){
-return refuse(validate38, instancePath+path223, 123);
+return refuse(validate38, instancePath+path224, 123);
 }
 else {
 if(data4 < 0 || isNaN(data4)){
-return refuse(validate38, instancePath+path223, 7);
+return refuse(validate38, instancePath+path224, 7);
 }
 }
 }
@@ -10884,16 +10900,16 @@ let data5 = data.server;
 if(true){
 if(isString(data5)){
 if(!pattern120.test(data5)){
-return refuse(validate38, instancePath+path224, 124);
+return refuse(validate38, instancePath+path225, 124);
 }
 else {
 if(isLonger(data5, 253)){
-return refuse(validate38, instancePath+path224, 54);
+return refuse(validate38, instancePath+path225, 54);
 }
 }
 }
 else {
-return refuse(validate38, instancePath+path224, 1);
+return refuse(validate38, instancePath+path225, 1);
 }
 }
 }
@@ -10902,16 +10918,16 @@ else {
 if(true){
 let data6 = data.port;
 if(!(isInteger(data6))){
-return refuse(validate38, instancePath+path64, 3);
+return refuse(validate38, instancePath+path65, 3);
 }
 if(true){
 if(isNumber(data6)){
 if(data6 > 65535 || isNaN(data6)){
-return refuse(validate38, instancePath+path64, 44);
+return refuse(validate38, instancePath+path65, 44);
 }
 else {
 if(data6 < 1 || isNaN(data6)){
-return refuse(validate38, instancePath+path64, 5);
+return refuse(validate38, instancePath+path65, 5);
 }
 }
 }
@@ -10922,16 +10938,16 @@ let data7 = data.keyFile;
 if(true){
 if(isString(data7)){
 if(!pattern45.test(data7)){
-return refuse(validate38, instancePath+path153, 71);
+return refuse(validate38, instancePath+path154, 71);
 }
 else {
 if(isLonger(data7, 4096)){
-return refuse(validate38, instancePath+path153, 34);
+return refuse(validate38, instancePath+path154, 34);
 }
 }
 }
 else {
-return refuse(validate38, instancePath+path153, 1);
+return refuse(validate38, instancePath+path154, 1);
 }
 }
 }
@@ -10983,16 +10999,16 @@ let data0 = data.path;
 if(true){
 if(isString(data0)){
 if(!pattern45.test(data0)){
-return refuse(validate39, instancePath+path69, 71);
+return refuse(validate39, instancePath+path70, 71);
 }
 else {
 if(isLonger(data0, 4096)){
-return refuse(validate39, instancePath+path69, 34);
+return refuse(validate39, instancePath+path70, 34);
 }
 }
 }
 else {
-return refuse(validate39, instancePath+path69, 1);
+return refuse(validate39, instancePath+path70, 1);
 }
 }
 }
@@ -11003,7 +11019,7 @@ let data1 = data.except;
 if(true){
 if(isArray(data1)){
 if(data1.length > 1000){
-return refuse(validate39, instancePath+path225, 30);
+return refuse(validate39, instancePath+path226, 30);
 }
 else {
 const len0 = data1.length;
@@ -11012,21 +11028,21 @@ let data2 = data1[i0];
 if(true){
 if(isString(data2)){
 if(!pattern123.test(data2)){
-return refuse(validate39, instancePath+path226 + i0, 125);
+return refuse(validate39, instancePath+path227 + i0, 125);
 }
 else {
 if(isLonger(data2, 4096)){
-return refuse(validate39, instancePath+path226 + i0, 34);
+return refuse(validate39, instancePath+path227 + i0, 34);
 }
 else {
 if(data2.length < 1){
-return refuse(validate39, instancePath+path226 + i0, 21);
+return refuse(validate39, instancePath+path227 + i0, 21);
 }
 }
 }
 }
 else {
-return refuse(validate39, instancePath+path226 + i0, 1);
+return refuse(validate39, instancePath+path227 + i0, 1);
 }
 }
 if(!true){
@@ -11036,7 +11052,7 @@ break;
 }
 }
 else {
-return refuse(validate39, instancePath+path225, 14);
+return refuse(validate39, instancePath+path226, 14);
 }
 }
 }
@@ -11084,16 +11100,16 @@ const _errs2 = errors;
 if(true){
 if(isString(data0)){
 if(!pattern45.test(data0)){
-return refuse(validate40, instancePath+path69, 71);
+return refuse(validate40, instancePath+path70, 71);
 }
 else {
 if(isLonger(data0, 4096)){
-return refuse(validate40, instancePath+path69, 34);
+return refuse(validate40, instancePath+path70, 34);
 }
 }
 }
 else {
-return refuse(validate40, instancePath+path69, 1);
+return refuse(validate40, instancePath+path70, 1);
 }
 }
 var valid0 = _errs2 === errors;
@@ -11124,10 +11140,10 @@ if(valid0){
 let data2 = data.encoding;
 const _errs6 = errors;
 if(!isString(data2)){
-return refuse(validate40, instancePath+path227, 1);
+return refuse(validate40, instancePath+path228, 1);
 }
 if(!((data2 === "utf8") || (data2 === "base64"))){
-return refuse(validate40, instancePath+path227, 50);
+return refuse(validate40, instancePath+path228, 50);
 }
 var valid0 = _errs6 === errors;
 if(valid0){
@@ -11137,11 +11153,11 @@ const _errs8 = errors;
 if(true){
 if(isString(data3)){
 if(isLonger(data3, 8000000)){
-return refuse(validate40, instancePath+path228, 126);
+return refuse(validate40, instancePath+path229, 126);
 }
 }
 else {
-return refuse(validate40, instancePath+path228, 1);
+return refuse(validate40, instancePath+path229, 1);
 }
 }
 var valid0 = _errs8 === errors;
@@ -11160,30 +11176,30 @@ const _errs12 = errors;
 if(true){
 if(isString(key1)){
 if(!pattern125.test(key1)){
-vErrors = noted(vErrors, instancePath+path229, 127);
+vErrors = noted(vErrors, instancePath+path230, 127);
 errors++;
 }
 else {
 if(isLonger(key1, 256)){
-vErrors = noted(vErrors, instancePath+path229, 51);
+vErrors = noted(vErrors, instancePath+path230, 51);
 errors++;
 }
 else {
 if(key1.length < 1){
-vErrors = noted(vErrors, instancePath+path229, 21);
+vErrors = noted(vErrors, instancePath+path230, 21);
 errors++;
 }
 }
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path229, 1);
+vErrors = noted(vErrors, instancePath+path230, 1);
 errors++;
 }
 }
 var valid1 = _errs12 === errors;
 if(!valid1){
-vErrors = noted(vErrors, instancePath+path229, 65);
+vErrors = noted(vErrors, instancePath+path230, 65);
 errors++;
 validate40.errors = vErrors;
 return false;
@@ -11198,28 +11214,28 @@ const _errs16 = errors;
 let valid3 = false;
 const _errs17 = errors;
 if(!isString(data5)){
-vErrors = noted(vErrors, instancePath+path230 + key2.replace(/[~/]/g, escaped), 1);
+vErrors = noted(vErrors, instancePath+path231 + key2.replace(/[~/]/g, escaped), 1);
 errors++;
 }
 var _valid0 = _errs17 === errors;
 valid3 = valid3 || _valid0;
 const _errs19 = errors;
 if(!(isNumber(data5))){
-vErrors = noted(vErrors, instancePath+path230 + key2.replace(/[~/]/g, escaped), 17);
+vErrors = noted(vErrors, instancePath+path231 + key2.replace(/[~/]/g, escaped), 17);
 errors++;
 }
 var _valid0 = _errs19 === errors;
 valid3 = valid3 || _valid0;
 const _errs21 = errors;
 if(typeof data5 !== "boolean"){
-vErrors = noted(vErrors, instancePath+path230 + key2.replace(/[~/]/g, escaped), 28);
+vErrors = noted(vErrors, instancePath+path231 + key2.replace(/[~/]/g, escaped), 28);
 errors++;
 }
 var _valid0 = _errs21 === errors;
 valid3 = valid3 || _valid0;
 const _errs23 = errors;
 if(data5 !== null){
-vErrors = noted(vErrors, instancePath+path230 + key2.replace(/[~/]/g, escaped), 9);
+vErrors = noted(vErrors, instancePath+path231 + key2.replace(/[~/]/g, escaped), 9);
 errors++;
 }
 var _valid0 = _errs23 === errors;
@@ -11227,7 +11243,7 @@ valid3 = valid3 || _valid0;
 const _errs25 = errors;
 if(true){
 if(!(isArray(data5))){
-vErrors = noted(vErrors, instancePath+path230 + key2.replace(/[~/]/g, escaped), 14);
+vErrors = noted(vErrors, instancePath+path231 + key2.replace(/[~/]/g, escaped), 14);
 errors++;
 }
 }
@@ -11239,26 +11255,26 @@ if(isTable(data5)){
 for(const key3 in data5){
 const _errs29 = errors;
 if(!isString(key3)){
-vErrors = noted(vErrors, instancePath+path230 + key2.replace(/[~/]/g, escaped), 1);
+vErrors = noted(vErrors, instancePath+path231 + key2.replace(/[~/]/g, escaped), 1);
 errors++;
 }
 var valid4 = _errs29 === errors;
 if(!valid4){
-vErrors = noted(vErrors, instancePath+path230 + key2.replace(/[~/]/g, escaped), 65);
+vErrors = noted(vErrors, instancePath+path231 + key2.replace(/[~/]/g, escaped), 65);
 errors++;
 break;
 }
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path230 + key2.replace(/[~/]/g, escaped), 18);
+vErrors = noted(vErrors, instancePath+path231 + key2.replace(/[~/]/g, escaped), 18);
 errors++;
 }
 }
 var _valid0 = _errs27 === errors;
 valid3 = valid3 || _valid0;
 if(!valid3){
-vErrors = noted(vErrors, instancePath+path230 + key2.replace(/[~/]/g, escaped), 10);
+vErrors = noted(vErrors, instancePath+path231 + key2.replace(/[~/]/g, escaped), 10);
 errors++;
 validate40.errors = vErrors;
 return false;
@@ -11282,7 +11298,7 @@ break;
 }
 }
 else {
-return refuse(validate40, instancePath+path229, 18);
+return refuse(validate40, instancePath+path230, 18);
 }
 }
 var valid0 = _errs10 === errors;
@@ -11297,7 +11313,7 @@ const _errs32 = errors;
 if(true){
 if(isArray(data6)){
 if(data6.length > 1000){
-return refuse(validate40, instancePath+path231, 30);
+return refuse(validate40, instancePath+path232, 30);
 }
 else {
 var valid5 = true;
@@ -11308,21 +11324,21 @@ const _errs34 = errors;
 if(true){
 if(isString(data7)){
 if(!pattern125.test(data7)){
-return refuse(validate40, instancePath+path232 + i0, 127);
+return refuse(validate40, instancePath+path233 + i0, 127);
 }
 else {
 if(isLonger(data7, 256)){
-return refuse(validate40, instancePath+path232 + i0, 51);
+return refuse(validate40, instancePath+path233 + i0, 51);
 }
 else {
 if(data7.length < 1){
-return refuse(validate40, instancePath+path232 + i0, 21);
+return refuse(validate40, instancePath+path233 + i0, 21);
 }
 }
 }
 }
 else {
-return refuse(validate40, instancePath+path232 + i0, 1);
+return refuse(validate40, instancePath+path233 + i0, 1);
 }
 }
 var valid5 = _errs34 === errors;
@@ -11333,7 +11349,7 @@ break;
 }
 }
 else {
-return refuse(validate40, instancePath+path231, 14);
+return refuse(validate40, instancePath+path232, 14);
 }
 }
 var valid0 = _errs32 === errors;
@@ -11346,10 +11362,10 @@ if(data.format !== undefined){
 let data8 = data.format;
 const _errs36 = errors;
 if(!isString(data8)){
-return refuse(validate40, instancePath+path157, 1);
+return refuse(validate40, instancePath+path158, 1);
 }
 if(!((((((data8 === "redis") || (data8 === "equals")) || (data8 === "space")) || (data8 === "ini")) || (data8 === "yaml")) || (data8 === "json"))){
-return refuse(validate40, instancePath+path157, 50);
+return refuse(validate40, instancePath+path158, 50);
 }
 var valid0 = _errs36 === errors;
 }
@@ -11363,7 +11379,7 @@ const _errs38 = errors;
 if(true){
 if(isArray(data9)){
 if(data9.length > 1000){
-return refuse(validate40, instancePath+path83, 30);
+return refuse(validate40, instancePath+path84, 30);
 }
 else {
 var valid6 = true;
@@ -11376,7 +11392,7 @@ if(isTable(data10)){
 const _errs42 = errors;
 for(const key4 in data10){
 if(!((((((key4 === "line") || (key4 === "match")) || (key4 === "absent")) || (key4 === "after")) || (key4 === "before")) || (key4 === "last"))){
-return refuse(validate40, instancePath+path233 + i1, 0);
+return refuse(validate40, instancePath+path234 + i1, 0);
 break;
 }
 }
@@ -11387,16 +11403,16 @@ const _errs43 = errors;
 if(true){
 if(isString(data11)){
 if(!pattern104.test(data11)){
-return refuse(validate40, instancePath+path233 + i1+path234, 114);
+return refuse(validate40, instancePath+path234 + i1+path235, 114);
 }
 else {
 if(isLonger(data11, 10000)){
-return refuse(validate40, instancePath+path233 + i1+path234, 128);
+return refuse(validate40, instancePath+path234 + i1+path235, 128);
 }
 }
 }
 else {
-return refuse(validate40, instancePath+path233 + i1+path234, 1);
+return refuse(validate40, instancePath+path234 + i1+path235, 1);
 }
 }
 var valid7 = _errs43 === errors;
@@ -11411,16 +11427,16 @@ const _errs45 = errors;
 if(true){
 if(isString(data12)){
 if(isLonger(data12, 1000)){
-return refuse(validate40, instancePath+path233 + i1+path235, 115);
+return refuse(validate40, instancePath+path234 + i1+path236, 115);
 }
 else {
 if(data12.length < 1){
-return refuse(validate40, instancePath+path233 + i1+path235, 21);
+return refuse(validate40, instancePath+path234 + i1+path236, 21);
 }
 }
 }
 else {
-return refuse(validate40, instancePath+path233 + i1+path235, 1);
+return refuse(validate40, instancePath+path234 + i1+path236, 1);
 }
 }
 var valid7 = _errs45 === errors;
@@ -11432,7 +11448,7 @@ if(valid7){
 if(data10.absent !== undefined){
 const _errs47 = errors;
 if(typeof data10.absent !== "boolean"){
-return refuse(validate40, instancePath+path233 + i1+path32, 28);
+return refuse(validate40, instancePath+path234 + i1+path32, 28);
 }
 var valid7 = _errs47 === errors;
 }
@@ -11446,16 +11462,16 @@ const _errs49 = errors;
 if(true){
 if(isString(data14)){
 if(isLonger(data14, 1000)){
-return refuse(validate40, instancePath+path233 + i1+path212, 115);
+return refuse(validate40, instancePath+path234 + i1+path213, 115);
 }
 else {
 if(data14.length < 1){
-return refuse(validate40, instancePath+path233 + i1+path212, 21);
+return refuse(validate40, instancePath+path234 + i1+path213, 21);
 }
 }
 }
 else {
-return refuse(validate40, instancePath+path233 + i1+path212, 1);
+return refuse(validate40, instancePath+path234 + i1+path213, 1);
 }
 }
 var valid7 = _errs49 === errors;
@@ -11470,16 +11486,16 @@ const _errs51 = errors;
 if(true){
 if(isString(data15)){
 if(isLonger(data15, 1000)){
-return refuse(validate40, instancePath+path233 + i1+path236, 115);
+return refuse(validate40, instancePath+path234 + i1+path237, 115);
 }
 else {
 if(data15.length < 1){
-return refuse(validate40, instancePath+path233 + i1+path236, 21);
+return refuse(validate40, instancePath+path234 + i1+path237, 21);
 }
 }
 }
 else {
-return refuse(validate40, instancePath+path233 + i1+path236, 1);
+return refuse(validate40, instancePath+path234 + i1+path237, 1);
 }
 }
 var valid7 = _errs51 === errors;
@@ -11491,7 +11507,7 @@ if(valid7){
 if(data10.last !== undefined){
 const _errs53 = errors;
 if(typeof data10.last !== "boolean"){
-return refuse(validate40, instancePath+path233 + i1+path96, 28);
+return refuse(validate40, instancePath+path234 + i1+path97, 28);
 }
 var valid7 = _errs53 === errors;
 }
@@ -11506,7 +11522,7 @@ var valid7 = true;
 }
 }
 else {
-return refuse(validate40, instancePath+path233 + i1, 18);
+return refuse(validate40, instancePath+path234 + i1, 18);
 }
 }
 var valid6 = _errs40 === errors;
@@ -11517,7 +11533,7 @@ break;
 }
 }
 else {
-return refuse(validate40, instancePath+path83, 14);
+return refuse(validate40, instancePath+path84, 14);
 }
 }
 var valid0 = _errs38 === errors;
@@ -11536,24 +11552,24 @@ const _errs57 = errors;
 if(true){
 if(isString(key5)){
 if(!pattern128.test(key5)){
-vErrors = noted(vErrors, instancePath+path237, 129);
+vErrors = noted(vErrors, instancePath+path238, 129);
 errors++;
 }
 else {
 if(isLonger(key5, 100)){
-vErrors = noted(vErrors, instancePath+path237, 73);
+vErrors = noted(vErrors, instancePath+path238, 73);
 errors++;
 }
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path237, 1);
+vErrors = noted(vErrors, instancePath+path238, 1);
 errors++;
 }
 }
 var valid8 = _errs57 === errors;
 if(!valid8){
-vErrors = noted(vErrors, instancePath+path237, 65);
+vErrors = noted(vErrors, instancePath+path238, 65);
 errors++;
 validate40.errors = vErrors;
 return false;
@@ -11567,11 +11583,11 @@ const _errs60 = errors;
 if(true){
 if(isString(data18)){
 if(isLonger(data18, 1000000)){
-return refuse(validate40, instancePath+path238 + key6.replace(/[~/]/g, escaped), 130);
+return refuse(validate40, instancePath+path239 + key6.replace(/[~/]/g, escaped), 130);
 }
 }
 else {
-return refuse(validate40, instancePath+path238 + key6.replace(/[~/]/g, escaped), 1);
+return refuse(validate40, instancePath+path239 + key6.replace(/[~/]/g, escaped), 1);
 }
 }
 var valid9 = _errs60 === errors;
@@ -11582,7 +11598,7 @@ break;
 }
 }
 else {
-return refuse(validate40, instancePath+path237, 18);
+return refuse(validate40, instancePath+path238, 18);
 }
 }
 var valid0 = _errs55 === errors;
@@ -11595,10 +11611,10 @@ if(data.marks !== undefined){
 let data19 = data.marks;
 const _errs62 = errors;
 if(!isString(data19)){
-return refuse(validate40, instancePath+path239, 1);
+return refuse(validate40, instancePath+path240, 1);
 }
 if(!((data19 === "rolecall") || (data19 === "plain"))){
-return refuse(validate40, instancePath+path239, 50);
+return refuse(validate40, instancePath+path240, 50);
 }
 var valid0 = _errs62 === errors;
 }
@@ -11612,16 +11628,16 @@ const _errs64 = errors;
 if(true){
 if(isString(data20)){
 if(!pattern129.test(data20)){
-return refuse(validate40, instancePath+path240, 131);
+return refuse(validate40, instancePath+path241, 131);
 }
 else {
 if(isLonger(data20, 10)){
-return refuse(validate40, instancePath+path240, 132);
+return refuse(validate40, instancePath+path241, 132);
 }
 }
 }
 else {
-return refuse(validate40, instancePath+path240, 1);
+return refuse(validate40, instancePath+path241, 1);
 }
 }
 var valid0 = _errs64 === errors;
@@ -11636,11 +11652,11 @@ const _errs66 = errors;
 if(true){
 if(isString(data21)){
 if(!pattern62.test(data21)){
-return refuse(validate40, instancePath+path163, 87);
+return refuse(validate40, instancePath+path164, 87);
 }
 }
 else {
-return refuse(validate40, instancePath+path163, 1);
+return refuse(validate40, instancePath+path164, 1);
 }
 }
 var valid0 = _errs66 === errors;
@@ -11655,11 +11671,11 @@ const _errs68 = errors;
 if(true){
 if(isString(data22)){
 if(!pattern62.test(data22)){
-return refuse(validate40, instancePath+path76, 87);
+return refuse(validate40, instancePath+path77, 87);
 }
 }
 else {
-return refuse(validate40, instancePath+path76, 1);
+return refuse(validate40, instancePath+path77, 1);
 }
 }
 var valid0 = _errs68 === errors;
@@ -11672,16 +11688,16 @@ if(data.mode !== undefined){
 let data23 = data.mode;
 const _errs70 = errors;
 if(!(isInteger(data23))){
-return refuse(validate40, instancePath+path158, 3);
+return refuse(validate40, instancePath+path159, 3);
 }
 if(errors === _errs70){
 if(isNumber(data23)){
 if(data23 > 4095 || isNaN(data23)){
-return refuse(validate40, instancePath+path158, 84);
+return refuse(validate40, instancePath+path159, 84);
 }
 else {
 if(data23 < 0 || isNaN(data23)){
-return refuse(validate40, instancePath+path158, 7);
+return refuse(validate40, instancePath+path159, 7);
 }
 }
 }
@@ -11720,11 +11736,11 @@ const _errs76 = errors;
 if(true){
 if(isArray(data26)){
 if(data26.length > 256){
-return refuse(validate40, instancePath+path241, 52);
+return refuse(validate40, instancePath+path242, 52);
 }
 else {
 if(data26.length < 1){
-return refuse(validate40, instancePath+path241, 42);
+return refuse(validate40, instancePath+path242, 42);
 }
 else {
 var valid10 = true;
@@ -11735,11 +11751,11 @@ const _errs78 = errors;
 if(true){
 if(isString(data27)){
 if(isLonger(data27, 65536)){
-return refuse(validate40, instancePath+path242 + i2, 27);
+return refuse(validate40, instancePath+path243 + i2, 27);
 }
 }
 else {
-return refuse(validate40, instancePath+path242 + i2, 1);
+return refuse(validate40, instancePath+path243 + i2, 1);
 }
 }
 var valid10 = _errs78 === errors;
@@ -11751,7 +11767,7 @@ break;
 }
 }
 else {
-return refuse(validate40, instancePath+path241, 14);
+return refuse(validate40, instancePath+path242, 14);
 }
 }
 var valid0 = _errs76 === errors;
@@ -11812,16 +11828,16 @@ let data0 = data.device;
 if(true){
 if(isString(data0)){
 if(!pattern45.test(data0)){
-return refuse(validate41, instancePath+path243, 71);
+return refuse(validate41, instancePath+path244, 71);
 }
 else {
 if(isLonger(data0, 4096)){
-return refuse(validate41, instancePath+path243, 34);
+return refuse(validate41, instancePath+path244, 34);
 }
 }
 }
 else {
-return refuse(validate41, instancePath+path243, 1);
+return refuse(validate41, instancePath+path244, 1);
 }
 }
 }
@@ -11845,11 +11861,11 @@ let data2 = data.label;
 if(true){
 if(isString(data2)){
 if(!pattern133.test(data2)){
-return refuse(validate41, instancePath+path244, 133);
+return refuse(validate41, instancePath+path245, 133);
 }
 }
 else {
-return refuse(validate41, instancePath+path244, 1);
+return refuse(validate41, instancePath+path245, 1);
 }
 }
 }
@@ -11861,11 +11877,11 @@ let data3 = data.options;
 if(true){
 if(isArray(data3)){
 if(data3.length > 256){
-return refuse(validate41, instancePath+path174, 52);
+return refuse(validate41, instancePath+path175, 52);
 }
 else {
 if(data3.length < 1){
-return refuse(validate41, instancePath+path174, 42);
+return refuse(validate41, instancePath+path175, 42);
 }
 else {
 const len0 = data3.length;
@@ -11874,11 +11890,11 @@ let data4 = data3[i0];
 if(true){
 if(isString(data4)){
 if(isLonger(data4, 65536)){
-return refuse(validate41, instancePath+path211 + i0, 27);
+return refuse(validate41, instancePath+path212 + i0, 27);
 }
 }
 else {
-return refuse(validate41, instancePath+path211 + i0, 1);
+return refuse(validate41, instancePath+path212 + i0, 1);
 }
 }
 if(!true){
@@ -11889,7 +11905,7 @@ break;
 }
 }
 else {
-return refuse(validate41, instancePath+path174, 14);
+return refuse(validate41, instancePath+path175, 14);
 }
 }
 }
@@ -11985,7 +12001,7 @@ const _errs4 = errors;
 if(true){
 if(isArray(data1)){
 if(data1.length > 1000){
-return refuse(validate42, instancePath+path245, 30);
+return refuse(validate42, instancePath+path246, 30);
 }
 else {
 var valid1 = true;
@@ -12004,7 +12020,7 @@ data2.action = "accept";
 const _errs8 = errors;
 for(const key1 in data2){
 if(!(((((key1 === "protocol") || (key1 === "ports")) || (key1 === "peers")) || (key1 === "action")) || (key1 === "comment"))){
-return refuse(validate42, instancePath+path246 + i0, 0);
+return refuse(validate42, instancePath+path247 + i0, 0);
 break;
 }
 }
@@ -12012,10 +12028,10 @@ if(_errs8 === errors){
 let data3 = data2.protocol;
 const _errs9 = errors;
 if(!isString(data3)){
-return refuse(validate42, instancePath+path246 + i0+path247, 1);
+return refuse(validate42, instancePath+path247 + i0+path248, 1);
 }
 if(!(((data3 === "tcp") || (data3 === "udp")) || (data3 === "any"))){
-return refuse(validate42, instancePath+path246 + i0+path247, 50);
+return refuse(validate42, instancePath+path247 + i0+path248, 50);
 }
 var valid2 = _errs9 === errors;
 if(valid2){
@@ -12025,11 +12041,11 @@ const _errs11 = errors;
 if(true){
 if(isArray(data4)){
 if(data4.length > 100){
-return refuse(validate42, instancePath+path246 + i0+path78, 37);
+return refuse(validate42, instancePath+path247 + i0+path79, 37);
 }
 else {
 if(data4.length < 1){
-return refuse(validate42, instancePath+path246 + i0+path78, 42);
+return refuse(validate42, instancePath+path247 + i0+path79, 42);
 }
 else {
 var valid3 = true;
@@ -12041,18 +12057,18 @@ const _errs14 = errors;
 let valid4 = false;
 const _errs15 = errors;
 if(!(isInteger(data5))){
-vErrors = noted(vErrors, instancePath+path246 + i0+path79 + i1, 3);
+vErrors = noted(vErrors, instancePath+path247 + i0+path80 + i1, 3);
 errors++;
 }
 if(errors === _errs15){
 if(isNumber(data5)){
 if(data5 > 65535 || isNaN(data5)){
-vErrors = noted(vErrors, instancePath+path246 + i0+path79 + i1, 44);
+vErrors = noted(vErrors, instancePath+path247 + i0+path80 + i1, 44);
 errors++;
 }
 else {
 if(data5 < 1 || isNaN(data5)){
-vErrors = noted(vErrors, instancePath+path246 + i0+path79 + i1, 5);
+vErrors = noted(vErrors, instancePath+path247 + i0+path80 + i1, 5);
 errors++;
 }
 }
@@ -12064,19 +12080,19 @@ const _errs17 = errors;
 if(true){
 if(isString(data5)){
 if(!pattern135.test(data5)){
-vErrors = noted(vErrors, instancePath+path246 + i0+path79 + i1, 135);
+vErrors = noted(vErrors, instancePath+path247 + i0+path80 + i1, 135);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path246 + i0+path79 + i1, 1);
+vErrors = noted(vErrors, instancePath+path247 + i0+path80 + i1, 1);
 errors++;
 }
 }
 var _valid0 = _errs17 === errors;
 valid4 = valid4 || _valid0;
 if(!valid4){
-vErrors = noted(vErrors, instancePath+path246 + i0+path79 + i1, 10);
+vErrors = noted(vErrors, instancePath+path247 + i0+path80 + i1, 10);
 errors++;
 validate42.errors = vErrors;
 return false;
@@ -12101,7 +12117,7 @@ break;
 }
 }
 else {
-return refuse(validate42, instancePath+path246 + i0+path78, 14);
+return refuse(validate42, instancePath+path247 + i0+path79, 14);
 }
 }
 var valid2 = _errs11 === errors;
@@ -12116,11 +12132,11 @@ const _errs19 = errors;
 if(true){
 if(isArray(data6)){
 if(data6.length > 1000){
-return refuse(validate42, instancePath+path246 + i0+path248, 30);
+return refuse(validate42, instancePath+path247 + i0+path249, 30);
 }
 else {
 if(data6.length < 1){
-return refuse(validate42, instancePath+path246 + i0+path248, 42);
+return refuse(validate42, instancePath+path247 + i0+path249, 42);
 }
 else {
 var valid5 = true;
@@ -12131,11 +12147,11 @@ const _errs21 = errors;
 if(true){
 if(isString(data7)){
 if(!pattern136.test(data7)){
-return refuse(validate42, instancePath+path246 + i0+path249 + i2, 136);
+return refuse(validate42, instancePath+path247 + i0+path250 + i2, 136);
 }
 }
 else {
-return refuse(validate42, instancePath+path246 + i0+path249 + i2, 1);
+return refuse(validate42, instancePath+path247 + i0+path250 + i2, 1);
 }
 }
 var valid5 = _errs21 === errors;
@@ -12147,7 +12163,7 @@ break;
 }
 }
 else {
-return refuse(validate42, instancePath+path246 + i0+path248, 14);
+return refuse(validate42, instancePath+path247 + i0+path249, 14);
 }
 }
 var valid2 = _errs19 === errors;
@@ -12159,10 +12175,10 @@ if(valid2){
 let data8 = data2.action;
 const _errs23 = errors;
 if(!isString(data8)){
-return refuse(validate42, instancePath+path246 + i0+path250, 1);
+return refuse(validate42, instancePath+path247 + i0+path251, 1);
 }
 if(!(((data8 === "accept") || (data8 === "drop")) || (data8 === "reject"))){
-return refuse(validate42, instancePath+path246 + i0+path250, 50);
+return refuse(validate42, instancePath+path247 + i0+path251, 50);
 }
 var valid2 = _errs23 === errors;
 if(valid2){
@@ -12172,16 +12188,16 @@ const _errs25 = errors;
 if(true){
 if(isString(data9)){
 if(!pattern137.test(data9)){
-return refuse(validate42, instancePath+path246 + i0+path240, 137);
+return refuse(validate42, instancePath+path247 + i0+path241, 137);
 }
 else {
 if(isLonger(data9, 100)){
-return refuse(validate42, instancePath+path246 + i0+path240, 73);
+return refuse(validate42, instancePath+path247 + i0+path241, 73);
 }
 }
 }
 else {
-return refuse(validate42, instancePath+path246 + i0+path240, 1);
+return refuse(validate42, instancePath+path247 + i0+path241, 1);
 }
 }
 var valid2 = _errs25 === errors;
@@ -12196,7 +12212,7 @@ var valid2 = true;
 }
 }
 else {
-return refuse(validate42, instancePath+path246 + i0, 18);
+return refuse(validate42, instancePath+path247 + i0, 18);
 }
 }
 var valid1 = _errs6 === errors;
@@ -12207,7 +12223,7 @@ break;
 }
 }
 else {
-return refuse(validate42, instancePath+path245, 14);
+return refuse(validate42, instancePath+path246, 14);
 }
 }
 var valid0 = _errs4 === errors;
@@ -12217,7 +12233,7 @@ const _errs27 = errors;
 if(true){
 if(isArray(data10)){
 if(data10.length > 1000){
-return refuse(validate42, instancePath+path251, 30);
+return refuse(validate42, instancePath+path252, 30);
 }
 else {
 var valid6 = true;
@@ -12236,7 +12252,7 @@ data11.action = "accept";
 const _errs31 = errors;
 for(const key2 in data11){
 if(!((((((key2 === "protocol") || (key2 === "ports")) || (key2 === "peers")) || (key2 === "action")) || (key2 === "comment")) || (key2 === "user"))){
-return refuse(validate42, instancePath+path252 + i3, 0);
+return refuse(validate42, instancePath+path253 + i3, 0);
 break;
 }
 }
@@ -12244,10 +12260,10 @@ if(_errs31 === errors){
 let data12 = data11.protocol;
 const _errs32 = errors;
 if(!isString(data12)){
-return refuse(validate42, instancePath+path252 + i3+path247, 1);
+return refuse(validate42, instancePath+path253 + i3+path248, 1);
 }
 if(!(((data12 === "tcp") || (data12 === "udp")) || (data12 === "any"))){
-return refuse(validate42, instancePath+path252 + i3+path247, 50);
+return refuse(validate42, instancePath+path253 + i3+path248, 50);
 }
 var valid7 = _errs32 === errors;
 if(valid7){
@@ -12257,11 +12273,11 @@ const _errs34 = errors;
 if(true){
 if(isArray(data13)){
 if(data13.length > 100){
-return refuse(validate42, instancePath+path252 + i3+path78, 37);
+return refuse(validate42, instancePath+path253 + i3+path79, 37);
 }
 else {
 if(data13.length < 1){
-return refuse(validate42, instancePath+path252 + i3+path78, 42);
+return refuse(validate42, instancePath+path253 + i3+path79, 42);
 }
 else {
 var valid8 = true;
@@ -12273,18 +12289,18 @@ const _errs37 = errors;
 let valid9 = false;
 const _errs38 = errors;
 if(!(isInteger(data14))){
-vErrors = noted(vErrors, instancePath+path252 + i3+path79 + i4, 3);
+vErrors = noted(vErrors, instancePath+path253 + i3+path80 + i4, 3);
 errors++;
 }
 if(errors === _errs38){
 if(isNumber(data14)){
 if(data14 > 65535 || isNaN(data14)){
-vErrors = noted(vErrors, instancePath+path252 + i3+path79 + i4, 44);
+vErrors = noted(vErrors, instancePath+path253 + i3+path80 + i4, 44);
 errors++;
 }
 else {
 if(data14 < 1 || isNaN(data14)){
-vErrors = noted(vErrors, instancePath+path252 + i3+path79 + i4, 5);
+vErrors = noted(vErrors, instancePath+path253 + i3+path80 + i4, 5);
 errors++;
 }
 }
@@ -12296,19 +12312,19 @@ const _errs40 = errors;
 if(true){
 if(isString(data14)){
 if(!pattern135.test(data14)){
-vErrors = noted(vErrors, instancePath+path252 + i3+path79 + i4, 135);
+vErrors = noted(vErrors, instancePath+path253 + i3+path80 + i4, 135);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path252 + i3+path79 + i4, 1);
+vErrors = noted(vErrors, instancePath+path253 + i3+path80 + i4, 1);
 errors++;
 }
 }
 var _valid1 = _errs40 === errors;
 valid9 = valid9 || _valid1;
 if(!valid9){
-vErrors = noted(vErrors, instancePath+path252 + i3+path79 + i4, 10);
+vErrors = noted(vErrors, instancePath+path253 + i3+path80 + i4, 10);
 errors++;
 validate42.errors = vErrors;
 return false;
@@ -12333,7 +12349,7 @@ break;
 }
 }
 else {
-return refuse(validate42, instancePath+path252 + i3+path78, 14);
+return refuse(validate42, instancePath+path253 + i3+path79, 14);
 }
 }
 var valid7 = _errs34 === errors;
@@ -12348,11 +12364,11 @@ const _errs42 = errors;
 if(true){
 if(isArray(data15)){
 if(data15.length > 1000){
-return refuse(validate42, instancePath+path252 + i3+path248, 30);
+return refuse(validate42, instancePath+path253 + i3+path249, 30);
 }
 else {
 if(data15.length < 1){
-return refuse(validate42, instancePath+path252 + i3+path248, 42);
+return refuse(validate42, instancePath+path253 + i3+path249, 42);
 }
 else {
 var valid10 = true;
@@ -12366,12 +12382,12 @@ const _errs46 = errors;
 if(true){
 if(isString(data16)){
 if(!pattern136.test(data16)){
-vErrors = noted(vErrors, instancePath+path252 + i3+path249 + i5, 136);
+vErrors = noted(vErrors, instancePath+path253 + i3+path250 + i5, 136);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path252 + i3+path249 + i5, 1);
+vErrors = noted(vErrors, instancePath+path253 + i3+path250 + i5, 1);
 errors++;
 }
 }
@@ -12379,17 +12395,17 @@ var _valid2 = _errs46 === errors;
 valid11 = valid11 || _valid2;
 const _errs48 = errors;
 if(!isString(data16)){
-vErrors = noted(vErrors, instancePath+path252 + i3+path249 + i5, 1);
+vErrors = noted(vErrors, instancePath+path253 + i3+path250 + i5, 1);
 errors++;
 }
 if("self" !== data16){
-vErrors = noted(vErrors, instancePath+path252 + i3+path249 + i5, 2);
+vErrors = noted(vErrors, instancePath+path253 + i3+path250 + i5, 2);
 errors++;
 }
 var _valid2 = _errs48 === errors;
 valid11 = valid11 || _valid2;
 if(!valid11){
-vErrors = noted(vErrors, instancePath+path252 + i3+path249 + i5, 10);
+vErrors = noted(vErrors, instancePath+path253 + i3+path250 + i5, 10);
 errors++;
 validate42.errors = vErrors;
 return false;
@@ -12414,7 +12430,7 @@ break;
 }
 }
 else {
-return refuse(validate42, instancePath+path252 + i3+path248, 14);
+return refuse(validate42, instancePath+path253 + i3+path249, 14);
 }
 }
 var valid7 = _errs42 === errors;
@@ -12426,10 +12442,10 @@ if(valid7){
 let data17 = data11.action;
 const _errs50 = errors;
 if(!isString(data17)){
-return refuse(validate42, instancePath+path252 + i3+path250, 1);
+return refuse(validate42, instancePath+path253 + i3+path251, 1);
 }
 if(!(((data17 === "accept") || (data17 === "drop")) || (data17 === "reject"))){
-return refuse(validate42, instancePath+path252 + i3+path250, 50);
+return refuse(validate42, instancePath+path253 + i3+path251, 50);
 }
 var valid7 = _errs50 === errors;
 if(valid7){
@@ -12439,16 +12455,16 @@ const _errs52 = errors;
 if(true){
 if(isString(data18)){
 if(!pattern137.test(data18)){
-return refuse(validate42, instancePath+path252 + i3+path240, 137);
+return refuse(validate42, instancePath+path253 + i3+path241, 137);
 }
 else {
 if(isLonger(data18, 100)){
-return refuse(validate42, instancePath+path252 + i3+path240, 73);
+return refuse(validate42, instancePath+path253 + i3+path241, 73);
 }
 }
 }
 else {
-return refuse(validate42, instancePath+path252 + i3+path240, 1);
+return refuse(validate42, instancePath+path253 + i3+path241, 1);
 }
 }
 var valid7 = _errs52 === errors;
@@ -12463,11 +12479,11 @@ const _errs54 = errors;
 if(true){
 if(isString(data19)){
 if(!pattern62.test(data19)){
-return refuse(validate42, instancePath+path252 + i3+path173, 87);
+return refuse(validate42, instancePath+path253 + i3+path174, 87);
 }
 }
 else {
-return refuse(validate42, instancePath+path252 + i3+path173, 1);
+return refuse(validate42, instancePath+path253 + i3+path174, 1);
 }
 }
 var valid7 = _errs54 === errors;
@@ -12483,7 +12499,7 @@ var valid7 = true;
 }
 }
 else {
-return refuse(validate42, instancePath+path252 + i3, 18);
+return refuse(validate42, instancePath+path253 + i3, 18);
 }
 }
 var valid6 = _errs29 === errors;
@@ -12494,7 +12510,7 @@ break;
 }
 }
 else {
-return refuse(validate42, instancePath+path251, 14);
+return refuse(validate42, instancePath+path252, 14);
 }
 }
 var valid0 = _errs27 === errors;
@@ -12502,10 +12518,10 @@ if(valid0){
 let data20 = data.ingressPolicy;
 const _errs56 = errors;
 if(!isString(data20)){
-return refuse(validate42, instancePath+path253, 1);
+return refuse(validate42, instancePath+path254, 1);
 }
 if(!((data20 === "accept") || (data20 === "drop"))){
-return refuse(validate42, instancePath+path253, 50);
+return refuse(validate42, instancePath+path254, 50);
 }
 var valid0 = _errs56 === errors;
 if(valid0){
@@ -12513,10 +12529,10 @@ if(data.publishedPorts !== undefined){
 let data21 = data.publishedPorts;
 const _errs58 = errors;
 if(!isString(data21)){
-return refuse(validate42, instancePath+path254, 1);
+return refuse(validate42, instancePath+path255, 1);
 }
 if(!((data21 === "filter") || (data21 === "open"))){
-return refuse(validate42, instancePath+path254, 50);
+return refuse(validate42, instancePath+path255, 50);
 }
 var valid0 = _errs58 === errors;
 }
@@ -12527,10 +12543,10 @@ if(valid0){
 let data22 = data.egressPolicy;
 const _errs60 = errors;
 if(!isString(data22)){
-return refuse(validate42, instancePath+path255, 1);
+return refuse(validate42, instancePath+path256, 1);
 }
 if(!((data22 === "accept") || (data22 === "drop"))){
-return refuse(validate42, instancePath+path255, 50);
+return refuse(validate42, instancePath+path256, 50);
 }
 var valid0 = _errs60 === errors;
 if(valid0){
@@ -12543,16 +12559,16 @@ if(valid0){
 let data24 = data.undoAfterMs;
 const _errs64 = errors;
 if(!(isInteger(data24))){
-return refuse(validate42, instancePath+path256, 3);
+return refuse(validate42, instancePath+path257, 3);
 }
 if(errors === _errs64){
 if(isNumber(data24)){
 if(data24 > 600000 || isNaN(data24)){
-return refuse(validate42, instancePath+path256, 15);
+return refuse(validate42, instancePath+path257, 15);
 }
 else {
 if(data24 < 10000 || isNaN(data24)){
-return refuse(validate42, instancePath+path256, 138);
+return refuse(validate42, instancePath+path257, 138);
 }
 }
 }
@@ -12605,16 +12621,16 @@ const _errs2 = errors;
 if(true){
 if(isString(data0)){
 if(!pattern45.test(data0)){
-return refuse(validate43, instancePath+path69, 71);
+return refuse(validate43, instancePath+path70, 71);
 }
 else {
 if(isLonger(data0, 4096)){
-return refuse(validate43, instancePath+path69, 34);
+return refuse(validate43, instancePath+path70, 34);
 }
 }
 }
 else {
-return refuse(validate43, instancePath+path69, 1);
+return refuse(validate43, instancePath+path70, 1);
 }
 }
 var valid0 = _errs2 === errors;
@@ -12629,16 +12645,16 @@ const _errs4 = errors;
 if(true){
 if(isString(data1)){
 if(!pattern143.test(data1)){
-return refuse(validate43, instancePath+path257, 139);
+return refuse(validate43, instancePath+path258, 139);
 }
 else {
 if(isLonger(data1, 2048)){
-return refuse(validate43, instancePath+path257, 48);
+return refuse(validate43, instancePath+path258, 48);
 }
 }
 }
 else {
-return refuse(validate43, instancePath+path257, 1);
+return refuse(validate43, instancePath+path258, 1);
 }
 }
 var valid0 = _errs4 === errors;
@@ -12653,16 +12669,16 @@ const _errs6 = errors;
 if(true){
 if(isString(data2)){
 if(!pattern144.test(data2)){
-return refuse(validate43, instancePath+path258, 140);
+return refuse(validate43, instancePath+path259, 140);
 }
 else {
 if(isLonger(data2, 255)){
-return refuse(validate43, instancePath+path258, 43);
+return refuse(validate43, instancePath+path259, 43);
 }
 }
 }
 else {
-return refuse(validate43, instancePath+path258, 1);
+return refuse(validate43, instancePath+path259, 1);
 }
 }
 var valid0 = _errs6 === errors;
@@ -12686,16 +12702,16 @@ if(data.depth !== undefined){
 let data4 = data.depth;
 const _errs10 = errors;
 if(!(isInteger(data4))){
-return refuse(validate43, instancePath+path259, 3);
+return refuse(validate43, instancePath+path260, 3);
 }
 if(errors === _errs10){
 if(isNumber(data4)){
 if(data4 > 9007199254740991 || isNaN(data4)){
-return refuse(validate43, instancePath+path259, 4);
+return refuse(validate43, instancePath+path260, 4);
 }
 else {
 if(data4 < 1 || isNaN(data4)){
-return refuse(validate43, instancePath+path259, 5);
+return refuse(validate43, instancePath+path260, 5);
 }
 }
 }
@@ -12712,11 +12728,11 @@ const _errs12 = errors;
 if(true){
 if(isString(data5)){
 if(!pattern62.test(data5)){
-return refuse(validate43, instancePath+path173, 87);
+return refuse(validate43, instancePath+path174, 87);
 }
 }
 else {
-return refuse(validate43, instancePath+path173, 1);
+return refuse(validate43, instancePath+path174, 1);
 }
 }
 var valid0 = _errs12 === errors;
@@ -12735,18 +12751,18 @@ const _errs16 = errors;
 if(true){
 if(isString(key1)){
 if(!pattern79.test(key1)){
-vErrors = noted(vErrors, instancePath+path198, 102);
+vErrors = noted(vErrors, instancePath+path199, 102);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path198, 1);
+vErrors = noted(vErrors, instancePath+path199, 1);
 errors++;
 }
 }
 var valid1 = _errs16 === errors;
 if(!valid1){
-vErrors = noted(vErrors, instancePath+path198, 65);
+vErrors = noted(vErrors, instancePath+path199, 65);
 errors++;
 validate43.errors = vErrors;
 return false;
@@ -12760,11 +12776,11 @@ const _errs19 = errors;
 if(true){
 if(isString(data7)){
 if(isLonger(data7, 65536)){
-return refuse(validate43, instancePath+path199 + key2.replace(/[~/]/g, escaped), 27);
+return refuse(validate43, instancePath+path200 + key2.replace(/[~/]/g, escaped), 27);
 }
 }
 else {
-return refuse(validate43, instancePath+path199 + key2.replace(/[~/]/g, escaped), 1);
+return refuse(validate43, instancePath+path200 + key2.replace(/[~/]/g, escaped), 1);
 }
 }
 var valid2 = _errs19 === errors;
@@ -12775,7 +12791,7 @@ break;
 }
 }
 else {
-return refuse(validate43, instancePath+path198, 18);
+return refuse(validate43, instancePath+path199, 18);
 }
 }
 var valid0 = _errs14 === errors;
@@ -12848,16 +12864,16 @@ if(true){
 if(data.gid !== undefined){
 let data1 = data.gid;
 if(!(isInteger(data1))){
-return refuse(validate44, instancePath+path260, 3);
+return refuse(validate44, instancePath+path261, 3);
 }
 if(true){
 if(isNumber(data1)){
 if(data1 > 4294967294 || isNaN(data1)){
-return refuse(validate44, instancePath+path260, 143);
+return refuse(validate44, instancePath+path261, 143);
 }
 else {
 if(data1 < 0 || isNaN(data1)){
-return refuse(validate44, instancePath+path260, 7);
+return refuse(validate44, instancePath+path261, 7);
 }
 }
 }
@@ -12867,7 +12883,7 @@ else {
 }
 if(true){
 if(typeof data.system !== "boolean"){
-return refuse(validate44, instancePath+path261, 28);
+return refuse(validate44, instancePath+path262, 28);
 }
 }
 }
@@ -12919,16 +12935,16 @@ let data0 = data.path;
 if(true){
 if(isString(data0)){
 if(!pattern45.test(data0)){
-return refuse(validate45, instancePath+path69, 71);
+return refuse(validate45, instancePath+path70, 71);
 }
 else {
 if(isLonger(data0, 4096)){
-return refuse(validate45, instancePath+path69, 34);
+return refuse(validate45, instancePath+path70, 34);
 }
 }
 }
 else {
-return refuse(validate45, instancePath+path69, 1);
+return refuse(validate45, instancePath+path70, 1);
 }
 }
 }
@@ -12956,11 +12972,11 @@ let data2 = data.apply;
 if(true){
 if(isArray(data2)){
 if(data2.length > 256){
-return refuse(validate45, instancePath+path262, 52);
+return refuse(validate45, instancePath+path263, 52);
 }
 else {
 if(data2.length < 1){
-return refuse(validate45, instancePath+path262, 42);
+return refuse(validate45, instancePath+path263, 42);
 }
 else {
 const len0 = data2.length;
@@ -12969,11 +12985,11 @@ let data3 = data2[i0];
 if(true){
 if(isString(data3)){
 if(isLonger(data3, 65536)){
-return refuse(validate45, instancePath+path263 + i0, 27);
+return refuse(validate45, instancePath+path264 + i0, 27);
 }
 }
 else {
-return refuse(validate45, instancePath+path263 + i0, 1);
+return refuse(validate45, instancePath+path264 + i0, 1);
 }
 }
 if(!true){
@@ -12984,7 +13000,7 @@ break;
 }
 }
 else {
-return refuse(validate45, instancePath+path262, 14);
+return refuse(validate45, instancePath+path263, 14);
 }
 }
 }
@@ -12995,11 +13011,11 @@ let data4 = data.owner;
 if(true){
 if(isString(data4)){
 if(!pattern62.test(data4)){
-return refuse(validate45, instancePath+path163, 87);
+return refuse(validate45, instancePath+path164, 87);
 }
 }
 else {
-return refuse(validate45, instancePath+path163, 1);
+return refuse(validate45, instancePath+path164, 1);
 }
 }
 if(true){
@@ -13007,26 +13023,26 @@ let data5 = data.group;
 if(true){
 if(isString(data5)){
 if(!pattern62.test(data5)){
-return refuse(validate45, instancePath+path76, 87);
+return refuse(validate45, instancePath+path77, 87);
 }
 }
 else {
-return refuse(validate45, instancePath+path76, 1);
+return refuse(validate45, instancePath+path77, 1);
 }
 }
 if(true){
 let data6 = data.mode;
 if(!(isInteger(data6))){
-return refuse(validate45, instancePath+path158, 3);
+return refuse(validate45, instancePath+path159, 3);
 }
 if(true){
 if(isNumber(data6)){
 if(data6 > 4095 || isNaN(data6)){
-return refuse(validate45, instancePath+path158, 84);
+return refuse(validate45, instancePath+path159, 84);
 }
 else {
 if(data6 < 0 || isNaN(data6)){
-return refuse(validate45, instancePath+path158, 7);
+return refuse(validate45, instancePath+path159, 7);
 }
 }
 }
@@ -13037,11 +13053,11 @@ let data7 = data.validate;
 if(true){
 if(isArray(data7)){
 if(data7.length > 256){
-return refuse(validate45, instancePath+path241, 52);
+return refuse(validate45, instancePath+path242, 52);
 }
 else {
 if(data7.length < 1){
-return refuse(validate45, instancePath+path241, 42);
+return refuse(validate45, instancePath+path242, 42);
 }
 else {
 const len1 = data7.length;
@@ -13050,11 +13066,11 @@ let data8 = data7[i1];
 if(true){
 if(isString(data8)){
 if(isLonger(data8, 65536)){
-return refuse(validate45, instancePath+path242 + i1, 27);
+return refuse(validate45, instancePath+path243 + i1, 27);
 }
 }
 else {
-return refuse(validate45, instancePath+path242 + i1, 1);
+return refuse(validate45, instancePath+path243 + i1, 1);
 }
 }
 if(!true){
@@ -13065,7 +13081,7 @@ break;
 }
 }
 else {
-return refuse(validate45, instancePath+path241, 14);
+return refuse(validate45, instancePath+path242, 14);
 }
 }
 }
@@ -13074,16 +13090,16 @@ else {
 if(true){
 let data9 = data.undoAfterMs;
 if(!(isInteger(data9))){
-return refuse(validate45, instancePath+path256, 3);
+return refuse(validate45, instancePath+path257, 3);
 }
 if(true){
 if(isNumber(data9)){
 if(data9 > 600000 || isNaN(data9)){
-return refuse(validate45, instancePath+path256, 15);
+return refuse(validate45, instancePath+path257, 15);
 }
 else {
 if(data9 < 10000 || isNaN(data9)){
-return refuse(validate45, instancePath+path256, 138);
+return refuse(validate45, instancePath+path257, 138);
 }
 }
 }
@@ -13220,12 +13236,12 @@ if(true){
 if(errors === _errs8){
 if(isString(data1)){
 if(!pattern153.test(data1)){
-vErrors = noted(vErrors, instancePath+path264, 146);
+vErrors = noted(vErrors, instancePath+path265, 146);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path264, 1);
+vErrors = noted(vErrors, instancePath+path265, 1);
 errors++;
 }
 }
@@ -13237,12 +13253,12 @@ if(true){
 if(errors === _errs10){
 if(isString(data1)){
 if(!pattern154.test(data1)){
-vErrors = noted(vErrors, instancePath+path264, 147);
+vErrors = noted(vErrors, instancePath+path265, 147);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path264, 1);
+vErrors = noted(vErrors, instancePath+path265, 1);
 errors++;
 }
 }
@@ -13250,7 +13266,7 @@ errors++;
 var _valid1 = _errs10 === errors;
 valid2 = valid2 || _valid1;
 if(!valid2){
-vErrors = noted(vErrors, instancePath+path264, 10);
+vErrors = noted(vErrors, instancePath+path265, 10);
 errors++;
 }
 else {
@@ -13270,12 +13286,12 @@ const _errs12 = errors;
 if(true){
 if(isArray(data1)){
 if(data1.length > 16){
-vErrors = noted(vErrors, instancePath+path264, 38);
+vErrors = noted(vErrors, instancePath+path265, 38);
 errors++;
 }
 else {
 if(data1.length < 1){
-vErrors = noted(vErrors, instancePath+path264, 42);
+vErrors = noted(vErrors, instancePath+path265, 42);
 errors++;
 }
 else {
@@ -13291,12 +13307,12 @@ if(true){
 if(errors === _errs16){
 if(isString(data2)){
 if(!pattern153.test(data2)){
-vErrors = noted(vErrors, instancePath+path265 + i0, 146);
+vErrors = noted(vErrors, instancePath+path266 + i0, 146);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path265 + i0, 1);
+vErrors = noted(vErrors, instancePath+path266 + i0, 1);
 errors++;
 }
 }
@@ -13308,12 +13324,12 @@ if(true){
 if(errors === _errs18){
 if(isString(data2)){
 if(!pattern154.test(data2)){
-vErrors = noted(vErrors, instancePath+path265 + i0, 147);
+vErrors = noted(vErrors, instancePath+path266 + i0, 147);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path265 + i0, 1);
+vErrors = noted(vErrors, instancePath+path266 + i0, 1);
 errors++;
 }
 }
@@ -13321,7 +13337,7 @@ errors++;
 var _valid2 = _errs18 === errors;
 valid4 = valid4 || _valid2;
 if(!valid4){
-vErrors = noted(vErrors, instancePath+path265 + i0, 10);
+vErrors = noted(vErrors, instancePath+path266 + i0, 10);
 errors++;
 }
 else {
@@ -13344,14 +13360,14 @@ break;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path264, 14);
+vErrors = noted(vErrors, instancePath+path265, 14);
 errors++;
 }
 }
 var _valid0 = _errs12 === errors;
 valid1 = valid1 || _valid0;
 if(!valid1){
-vErrors = noted(vErrors, instancePath+path264, 10);
+vErrors = noted(vErrors, instancePath+path265, 10);
 errors++;
 validate47.errors = vErrors;
 return false;
@@ -13378,7 +13394,7 @@ const _errs20 = errors;
 if(true){
 if(isArray(data3)){
 if(data3.length > 50){
-return refuse(validate47, instancePath+path266, 78);
+return refuse(validate47, instancePath+path267, 78);
 }
 else {
 var valid5 = true;
@@ -13389,16 +13405,16 @@ const _errs22 = errors;
 if(true){
 if(isString(data4)){
 if(!pattern152.test(data4)){
-return refuse(validate47, instancePath+path267 + i1, 145);
+return refuse(validate47, instancePath+path268 + i1, 145);
 }
 else {
 if(isLonger(data4, 253)){
-return refuse(validate47, instancePath+path267 + i1, 54);
+return refuse(validate47, instancePath+path268 + i1, 54);
 }
 }
 }
 else {
-return refuse(validate47, instancePath+path267 + i1, 1);
+return refuse(validate47, instancePath+path268 + i1, 1);
 }
 }
 var valid5 = _errs22 === errors;
@@ -13409,7 +13425,7 @@ break;
 }
 }
 else {
-return refuse(validate47, instancePath+path266, 14);
+return refuse(validate47, instancePath+path267, 14);
 }
 }
 var valid0 = _errs20 === errors;
@@ -13449,10 +13465,10 @@ if(true){
 if(data.enabled !== undefined){
 let data0 = data.enabled;
 if(!isString(data0)){
-return refuse(validate48, instancePath+path268, 1);
+return refuse(validate48, instancePath+path269, 1);
 }
 if(!(((data0 === "always") || (data0 === "madvise")) || (data0 === "never"))){
-return refuse(validate48, instancePath+path268, 50);
+return refuse(validate48, instancePath+path269, 50);
 }
 }
 else {
@@ -13461,10 +13477,10 @@ if(true){
 if(data.defrag !== undefined){
 let data1 = data.defrag;
 if(!isString(data1)){
-return refuse(validate48, instancePath+path269, 1);
+return refuse(validate48, instancePath+path270, 1);
 }
 if(!(((((data1 === "always") || (data1 === "defer")) || (data1 === "defer+madvise")) || (data1 === "madvise")) || (data1 === "never"))){
-return refuse(validate48, instancePath+path269, 50);
+return refuse(validate48, instancePath+path270, 50);
 }
 }
 else {
@@ -13535,18 +13551,18 @@ const _errs6 = errors;
 if(true){
 if(isString(key1)){
 if(!pattern158.test(key1)){
-vErrors = noted(vErrors, instancePath+path174, 148);
+vErrors = noted(vErrors, instancePath+path175, 148);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path174, 1);
+vErrors = noted(vErrors, instancePath+path175, 1);
 errors++;
 }
 }
 var valid1 = _errs6 === errors;
 if(!valid1){
-vErrors = noted(vErrors, instancePath+path174, 65);
+vErrors = noted(vErrors, instancePath+path175, 65);
 errors++;
 validate49.errors = vErrors;
 return false;
@@ -13560,16 +13576,16 @@ const _errs9 = errors;
 if(true){
 if(isString(data2)){
 if(!pattern160.test(data2)){
-return refuse(validate49, instancePath+path211 + key2.replace(/[~/]/g, escaped), 149);
+return refuse(validate49, instancePath+path212 + key2.replace(/[~/]/g, escaped), 149);
 }
 else {
 if(isLonger(data2, 1024)){
-return refuse(validate49, instancePath+path211 + key2.replace(/[~/]/g, escaped), 40);
+return refuse(validate49, instancePath+path212 + key2.replace(/[~/]/g, escaped), 40);
 }
 }
 }
 else {
-return refuse(validate49, instancePath+path211 + key2.replace(/[~/]/g, escaped), 1);
+return refuse(validate49, instancePath+path212 + key2.replace(/[~/]/g, escaped), 1);
 }
 }
 var valid2 = _errs9 === errors;
@@ -13580,7 +13596,7 @@ break;
 }
 }
 else {
-return refuse(validate49, instancePath+path174, 18);
+return refuse(validate49, instancePath+path175, 18);
 }
 }
 var valid0 = _errs4 === errors;
@@ -13636,16 +13652,16 @@ const _errs2 = errors;
 if(true){
 if(isString(data0)){
 if(!pattern161.test(data0)){
-return refuse(validate50, instancePath+path270, 150);
+return refuse(validate50, instancePath+path271, 150);
 }
 else {
 if(isLonger(data0, 100)){
-return refuse(validate50, instancePath+path270, 73);
+return refuse(validate50, instancePath+path271, 73);
 }
 }
 }
 else {
-return refuse(validate50, instancePath+path270, 1);
+return refuse(validate50, instancePath+path271, 1);
 }
 }
 var valid0 = _errs2 === errors;
@@ -13662,16 +13678,16 @@ if(isTable(data1)){
 for(const key1 in data1){
 const _errs6 = errors;
 if(!isString(key1)){
-vErrors = noted(vErrors, instancePath+path271, 1);
+vErrors = noted(vErrors, instancePath+path272, 1);
 errors++;
 }
 if(!(((((((((((((((((((key1 === "core") || (key1 === "data")) || (key1 === "fsize")) || (key1 === "memlock")) || (key1 === "nofile")) || (key1 === "rss")) || (key1 === "stack")) || (key1 === "cpu")) || (key1 === "nproc")) || (key1 === "as")) || (key1 === "maxlogins")) || (key1 === "maxsyslogins")) || (key1 === "nonewprivs")) || (key1 === "priority")) || (key1 === "locks")) || (key1 === "sigpending")) || (key1 === "msgqueue")) || (key1 === "nice")) || (key1 === "rtprio"))){
-vErrors = noted(vErrors, instancePath+path271, 50);
+vErrors = noted(vErrors, instancePath+path272, 50);
 errors++;
 }
 var valid1 = _errs6 === errors;
 if(!valid1){
-vErrors = noted(vErrors, instancePath+path271, 65);
+vErrors = noted(vErrors, instancePath+path272, 65);
 errors++;
 validate50.errors = vErrors;
 return false;
@@ -13686,18 +13702,18 @@ const _errs10 = errors;
 let valid3 = false;
 const _errs11 = errors;
 if(!(isInteger(data2))){
-vErrors = noted(vErrors, instancePath+path272 + key2.replace(/[~/]/g, escaped), 3);
+vErrors = noted(vErrors, instancePath+path273 + key2.replace(/[~/]/g, escaped), 3);
 errors++;
 }
 if(errors === _errs11){
 if(isNumber(data2)){
 if(data2 > 9007199254740991 || isNaN(data2)){
-vErrors = noted(vErrors, instancePath+path272 + key2.replace(/[~/]/g, escaped), 4);
+vErrors = noted(vErrors, instancePath+path273 + key2.replace(/[~/]/g, escaped), 4);
 errors++;
 }
 else {
 if(data2 < -20 || isNaN(data2)){
-vErrors = noted(vErrors, instancePath+path272 + key2.replace(/[~/]/g, escaped), 151);
+vErrors = noted(vErrors, instancePath+path273 + key2.replace(/[~/]/g, escaped), 151);
 errors++;
 }
 }
@@ -13707,17 +13723,17 @@ var _valid0 = _errs11 === errors;
 valid3 = valid3 || _valid0;
 const _errs13 = errors;
 if(!isString(data2)){
-vErrors = noted(vErrors, instancePath+path272 + key2.replace(/[~/]/g, escaped), 1);
+vErrors = noted(vErrors, instancePath+path273 + key2.replace(/[~/]/g, escaped), 1);
 errors++;
 }
 if("unlimited" !== data2){
-vErrors = noted(vErrors, instancePath+path272 + key2.replace(/[~/]/g, escaped), 2);
+vErrors = noted(vErrors, instancePath+path273 + key2.replace(/[~/]/g, escaped), 2);
 errors++;
 }
 var _valid0 = _errs13 === errors;
 valid3 = valid3 || _valid0;
 if(!valid3){
-vErrors = noted(vErrors, instancePath+path272 + key2.replace(/[~/]/g, escaped), 10);
+vErrors = noted(vErrors, instancePath+path273 + key2.replace(/[~/]/g, escaped), 10);
 errors++;
 validate50.errors = vErrors;
 return false;
@@ -13741,7 +13757,7 @@ break;
 }
 }
 else {
-return refuse(validate50, instancePath+path271, 18);
+return refuse(validate50, instancePath+path272, 18);
 }
 }
 var valid0 = _errs4 === errors;
@@ -13758,16 +13774,16 @@ if(isTable(data3)){
 for(const key3 in data3){
 const _errs17 = errors;
 if(!isString(key3)){
-vErrors = noted(vErrors, instancePath+path273, 1);
+vErrors = noted(vErrors, instancePath+path274, 1);
 errors++;
 }
 if(!(((((((((((((((((((key3 === "core") || (key3 === "data")) || (key3 === "fsize")) || (key3 === "memlock")) || (key3 === "nofile")) || (key3 === "rss")) || (key3 === "stack")) || (key3 === "cpu")) || (key3 === "nproc")) || (key3 === "as")) || (key3 === "maxlogins")) || (key3 === "maxsyslogins")) || (key3 === "nonewprivs")) || (key3 === "priority")) || (key3 === "locks")) || (key3 === "sigpending")) || (key3 === "msgqueue")) || (key3 === "nice")) || (key3 === "rtprio"))){
-vErrors = noted(vErrors, instancePath+path273, 50);
+vErrors = noted(vErrors, instancePath+path274, 50);
 errors++;
 }
 var valid4 = _errs17 === errors;
 if(!valid4){
-vErrors = noted(vErrors, instancePath+path273, 65);
+vErrors = noted(vErrors, instancePath+path274, 65);
 errors++;
 validate50.errors = vErrors;
 return false;
@@ -13782,18 +13798,18 @@ const _errs21 = errors;
 let valid6 = false;
 const _errs22 = errors;
 if(!(isInteger(data4))){
-vErrors = noted(vErrors, instancePath+path274 + key4.replace(/[~/]/g, escaped), 3);
+vErrors = noted(vErrors, instancePath+path275 + key4.replace(/[~/]/g, escaped), 3);
 errors++;
 }
 if(errors === _errs22){
 if(isNumber(data4)){
 if(data4 > 9007199254740991 || isNaN(data4)){
-vErrors = noted(vErrors, instancePath+path274 + key4.replace(/[~/]/g, escaped), 4);
+vErrors = noted(vErrors, instancePath+path275 + key4.replace(/[~/]/g, escaped), 4);
 errors++;
 }
 else {
 if(data4 < -20 || isNaN(data4)){
-vErrors = noted(vErrors, instancePath+path274 + key4.replace(/[~/]/g, escaped), 151);
+vErrors = noted(vErrors, instancePath+path275 + key4.replace(/[~/]/g, escaped), 151);
 errors++;
 }
 }
@@ -13803,17 +13819,17 @@ var _valid1 = _errs22 === errors;
 valid6 = valid6 || _valid1;
 const _errs24 = errors;
 if(!isString(data4)){
-vErrors = noted(vErrors, instancePath+path274 + key4.replace(/[~/]/g, escaped), 1);
+vErrors = noted(vErrors, instancePath+path275 + key4.replace(/[~/]/g, escaped), 1);
 errors++;
 }
 if("unlimited" !== data4){
-vErrors = noted(vErrors, instancePath+path274 + key4.replace(/[~/]/g, escaped), 2);
+vErrors = noted(vErrors, instancePath+path275 + key4.replace(/[~/]/g, escaped), 2);
 errors++;
 }
 var _valid1 = _errs24 === errors;
 valid6 = valid6 || _valid1;
 if(!valid6){
-vErrors = noted(vErrors, instancePath+path274 + key4.replace(/[~/]/g, escaped), 10);
+vErrors = noted(vErrors, instancePath+path275 + key4.replace(/[~/]/g, escaped), 10);
 errors++;
 validate50.errors = vErrors;
 return false;
@@ -13837,7 +13853,7 @@ break;
 }
 }
 else {
-return refuse(validate50, instancePath+path273, 18);
+return refuse(validate50, instancePath+path274, 18);
 }
 }
 var valid0 = _errs15 === errors;
@@ -13883,16 +13899,16 @@ let data0 = data.path;
 if(true){
 if(isString(data0)){
 if(!pattern45.test(data0)){
-return refuse(validate51, instancePath+path69, 71);
+return refuse(validate51, instancePath+path70, 71);
 }
 else {
 if(isLonger(data0, 4096)){
-return refuse(validate51, instancePath+path69, 34);
+return refuse(validate51, instancePath+path70, 34);
 }
 }
 }
 else {
-return refuse(validate51, instancePath+path69, 1);
+return refuse(validate51, instancePath+path70, 1);
 }
 }
 }
@@ -13904,16 +13920,16 @@ let data1 = data.target;
 if(true){
 if(isString(data1)){
 if(isLonger(data1, 4095)){
-return refuse(validate51, instancePath+path275, 152);
+return refuse(validate51, instancePath+path276, 152);
 }
 else {
 if(data1.length < 1){
-return refuse(validate51, instancePath+path275, 21);
+return refuse(validate51, instancePath+path276, 21);
 }
 }
 }
 else {
-return refuse(validate51, instancePath+path275, 1);
+return refuse(validate51, instancePath+path276, 1);
 }
 }
 }
@@ -13995,24 +14011,24 @@ const _errs6 = errors;
 if(true){
 if(isString(key1)){
 if(isLonger(key1, 256)){
-vErrors = noted(vErrors, instancePath+path276, 51);
+vErrors = noted(vErrors, instancePath+path277, 51);
 errors++;
 }
 else {
 if(key1.length < 1){
-vErrors = noted(vErrors, instancePath+path276, 21);
+vErrors = noted(vErrors, instancePath+path277, 21);
 errors++;
 }
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path276, 1);
+vErrors = noted(vErrors, instancePath+path277, 1);
 errors++;
 }
 }
 var valid1 = _errs6 === errors;
 if(!valid1){
-vErrors = noted(vErrors, instancePath+path276, 65);
+vErrors = noted(vErrors, instancePath+path277, 65);
 errors++;
 validate52.errors = vErrors;
 return false;
@@ -14026,11 +14042,11 @@ const _errs9 = errors;
 if(true){
 if(isString(data2)){
 if(isLonger(data2, 65536)){
-return refuse(validate52, instancePath+path277 + key2.replace(/[~/]/g, escaped), 27);
+return refuse(validate52, instancePath+path278 + key2.replace(/[~/]/g, escaped), 27);
 }
 }
 else {
-return refuse(validate52, instancePath+path277 + key2.replace(/[~/]/g, escaped), 1);
+return refuse(validate52, instancePath+path278 + key2.replace(/[~/]/g, escaped), 1);
 }
 }
 var valid2 = _errs9 === errors;
@@ -14041,7 +14057,7 @@ break;
 }
 }
 else {
-return refuse(validate52, instancePath+path276, 18);
+return refuse(validate52, instancePath+path277, 18);
 }
 }
 var valid0 = _errs4 === errors;
@@ -14056,11 +14072,11 @@ const _errs11 = errors;
 if(true){
 if(isArray(data3)){
 if(data3.length > 256){
-return refuse(validate52, instancePath+path87, 52);
+return refuse(validate52, instancePath+path88, 52);
 }
 else {
 if(data3.length < 1){
-return refuse(validate52, instancePath+path87, 42);
+return refuse(validate52, instancePath+path88, 42);
 }
 else {
 var valid3 = true;
@@ -14071,11 +14087,11 @@ const _errs13 = errors;
 if(true){
 if(isString(data4)){
 if(isLonger(data4, 65536)){
-return refuse(validate52, instancePath+path166 + i0, 27);
+return refuse(validate52, instancePath+path167 + i0, 27);
 }
 }
 else {
-return refuse(validate52, instancePath+path166 + i0, 1);
+return refuse(validate52, instancePath+path167 + i0, 1);
 }
 }
 var valid3 = _errs13 === errors;
@@ -14087,7 +14103,7 @@ break;
 }
 }
 else {
-return refuse(validate52, instancePath+path87, 14);
+return refuse(validate52, instancePath+path88, 14);
 }
 }
 var valid0 = _errs11 === errors;
@@ -14102,16 +14118,16 @@ const _errs15 = errors;
 if(true){
 if(isString(data5)){
 if(isLonger(data5, 250)){
-return refuse(validate52, instancePath+path278, 31);
+return refuse(validate52, instancePath+path279, 31);
 }
 else {
 if(data5.length < 1){
-return refuse(validate52, instancePath+path278, 21);
+return refuse(validate52, instancePath+path279, 21);
 }
 }
 }
 else {
-return refuse(validate52, instancePath+path278, 1);
+return refuse(validate52, instancePath+path279, 1);
 }
 }
 var valid0 = _errs15 === errors;
@@ -14126,11 +14142,11 @@ const _errs17 = errors;
 if(true){
 if(isString(data6)){
 if(!pattern62.test(data6)){
-return refuse(validate52, instancePath+path173, 87);
+return refuse(validate52, instancePath+path174, 87);
 }
 }
 else {
-return refuse(validate52, instancePath+path173, 1);
+return refuse(validate52, instancePath+path174, 1);
 }
 }
 var valid0 = _errs17 === errors;
@@ -14149,18 +14165,18 @@ const _errs21 = errors;
 if(true){
 if(isString(key3)){
 if(!pattern79.test(key3)){
-vErrors = noted(vErrors, instancePath+path198, 102);
+vErrors = noted(vErrors, instancePath+path199, 102);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path198, 1);
+vErrors = noted(vErrors, instancePath+path199, 1);
 errors++;
 }
 }
 var valid4 = _errs21 === errors;
 if(!valid4){
-vErrors = noted(vErrors, instancePath+path198, 65);
+vErrors = noted(vErrors, instancePath+path199, 65);
 errors++;
 validate52.errors = vErrors;
 return false;
@@ -14174,11 +14190,11 @@ const _errs24 = errors;
 if(true){
 if(isString(data8)){
 if(isLonger(data8, 65536)){
-return refuse(validate52, instancePath+path199 + key4.replace(/[~/]/g, escaped), 27);
+return refuse(validate52, instancePath+path200 + key4.replace(/[~/]/g, escaped), 27);
 }
 }
 else {
-return refuse(validate52, instancePath+path199 + key4.replace(/[~/]/g, escaped), 1);
+return refuse(validate52, instancePath+path200 + key4.replace(/[~/]/g, escaped), 1);
 }
 }
 var valid5 = _errs24 === errors;
@@ -14189,7 +14205,7 @@ break;
 }
 }
 else {
-return refuse(validate52, instancePath+path198, 18);
+return refuse(validate52, instancePath+path199, 18);
 }
 }
 var valid0 = _errs19 === errors;
@@ -14266,16 +14282,16 @@ let data1 = data.charset;
 if(true){
 if(isString(data1)){
 if(!pattern166.test(data1)){
-return refuse(validate53, instancePath+path279, 155);
+return refuse(validate53, instancePath+path280, 155);
 }
 else {
 if(isLonger(data1, 30)){
-return refuse(validate53, instancePath+path279, 156);
+return refuse(validate53, instancePath+path280, 156);
 }
 }
 }
 else {
-return refuse(validate53, instancePath+path279, 1);
+return refuse(validate53, instancePath+path280, 1);
 }
 }
 if(true){
@@ -14355,11 +14371,11 @@ let data1 = data.paths;
 if(true){
 if(isArray(data1)){
 if(data1.length > 100){
-return refuse(validate54, instancePath+path121, 37);
+return refuse(validate54, instancePath+path122, 37);
 }
 else {
 if(data1.length < 1){
-return refuse(validate54, instancePath+path121, 42);
+return refuse(validate54, instancePath+path122, 42);
 }
 else {
 const len0 = data1.length;
@@ -14368,11 +14384,11 @@ let data2 = data1[i0];
 if(true){
 if(isString(data2)){
 if(!pattern168.test(data2)){
-return refuse(validate54, instancePath+path280 + i0, 157);
+return refuse(validate54, instancePath+path281 + i0, 157);
 }
 }
 else {
-return refuse(validate54, instancePath+path280 + i0, 1);
+return refuse(validate54, instancePath+path281 + i0, 1);
 }
 }
 if(!true){
@@ -14383,7 +14399,7 @@ break;
 }
 }
 else {
-return refuse(validate54, instancePath+path121, 14);
+return refuse(validate54, instancePath+path122, 14);
 }
 }
 }
@@ -14392,24 +14408,24 @@ else {
 if(true){
 let data3 = data.every;
 if(!isString(data3)){
-return refuse(validate54, instancePath+path281, 1);
+return refuse(validate54, instancePath+path282, 1);
 }
 if(!(((((data3 === "hourly") || (data3 === "daily")) || (data3 === "weekly")) || (data3 === "monthly")) || (data3 === "yearly"))){
-return refuse(validate54, instancePath+path281, 50);
+return refuse(validate54, instancePath+path282, 50);
 }
 if(true){
 let data4 = data.keep;
 if(!(isInteger(data4))){
-return refuse(validate54, instancePath+path160, 3);
+return refuse(validate54, instancePath+path161, 3);
 }
 if(true){
 if(isNumber(data4)){
 if(data4 > 10000 || isNaN(data4)){
-return refuse(validate54, instancePath+path160, 158);
+return refuse(validate54, instancePath+path161, 158);
 }
 else {
 if(data4 < 0 || isNaN(data4)){
-return refuse(validate54, instancePath+path160, 7);
+return refuse(validate54, instancePath+path161, 7);
 }
 }
 }
@@ -14420,11 +14436,11 @@ let data5 = data.size;
 if(true){
 if(isString(data5)){
 if(!pattern169.test(data5)){
-return refuse(validate54, instancePath+path97, 159);
+return refuse(validate54, instancePath+path98, 159);
 }
 }
 else {
-return refuse(validate54, instancePath+path97, 1);
+return refuse(validate54, instancePath+path98, 1);
 }
 }
 }
@@ -14445,12 +14461,12 @@ if(true){
 if(isTable(data8)){
 let missing1;
 if((((data8.mode === undefined) && (missing1 = "mode")) || ((data8.owner === undefined) && (missing1 = "owner"))) || ((data8.group === undefined) && (missing1 = "group"))){
-return refuse(validate54, instancePath+path282, lacking(missing1));
+return refuse(validate54, instancePath+path283, lacking(missing1));
 }
 else {
 for(const key1 in data8){
 if(!(((key1 === "mode") || (key1 === "owner")) || (key1 === "group"))){
-return refuse(validate54, instancePath+path282, 0);
+return refuse(validate54, instancePath+path283, 0);
 break;
 }
 }
@@ -14458,16 +14474,16 @@ if(true){
 if(data8.mode !== undefined){
 let data9 = data8.mode;
 if(!(isInteger(data9))){
-return refuse(validate54, instancePath+path283, 3);
+return refuse(validate54, instancePath+path284, 3);
 }
 if(true){
 if(isNumber(data9)){
 if(data9 > 4095 || isNaN(data9)){
-return refuse(validate54, instancePath+path283, 84);
+return refuse(validate54, instancePath+path284, 84);
 }
 else {
 if(data9 < 0 || isNaN(data9)){
-return refuse(validate54, instancePath+path283, 7);
+return refuse(validate54, instancePath+path284, 7);
 }
 }
 }
@@ -14481,11 +14497,11 @@ let data10 = data8.owner;
 if(true){
 if(isString(data10)){
 if(!pattern62.test(data10)){
-return refuse(validate54, instancePath+path284, 87);
+return refuse(validate54, instancePath+path285, 87);
 }
 }
 else {
-return refuse(validate54, instancePath+path284, 1);
+return refuse(validate54, instancePath+path285, 1);
 }
 }
 }
@@ -14497,23 +14513,23 @@ let data11 = data8.group;
 if(true){
 if(isString(data11)){
 if(!pattern62.test(data11)){
-return refuse(validate54, instancePath+path285, 87);
+return refuse(validate54, instancePath+path286, 87);
 }
 }
 else {
-return refuse(validate54, instancePath+path285, 1);
-}
-}
-}
-else {
-}
-}
-}
+return refuse(validate54, instancePath+path286, 1);
 }
 }
 }
 else {
-return refuse(validate54, instancePath+path282, 18);
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate54, instancePath+path283, 18);
 }
 }
 }
@@ -14526,12 +14542,12 @@ if(true){
 if(isTable(data12)){
 let missing2;
 if(((data12.user === undefined) && (missing2 = "user")) || ((data12.group === undefined) && (missing2 = "group"))){
-return refuse(validate54, instancePath+path286, lacking(missing2));
+return refuse(validate54, instancePath+path287, lacking(missing2));
 }
 else {
 for(const key2 in data12){
 if(!((key2 === "user") || (key2 === "group"))){
-return refuse(validate54, instancePath+path286, 0);
+return refuse(validate54, instancePath+path287, 0);
 break;
 }
 }
@@ -14541,11 +14557,11 @@ let data13 = data12.user;
 if(true){
 if(isString(data13)){
 if(!pattern62.test(data13)){
-return refuse(validate54, instancePath+path287, 87);
+return refuse(validate54, instancePath+path288, 87);
 }
 }
 else {
-return refuse(validate54, instancePath+path287, 1);
+return refuse(validate54, instancePath+path288, 1);
 }
 }
 }
@@ -14557,22 +14573,22 @@ let data14 = data12.group;
 if(true){
 if(isString(data14)){
 if(!pattern62.test(data14)){
-return refuse(validate54, instancePath+path288, 87);
+return refuse(validate54, instancePath+path289, 87);
 }
 }
 else {
-return refuse(validate54, instancePath+path288, 1);
-}
-}
-}
-else {
-}
-}
+return refuse(validate54, instancePath+path289, 1);
 }
 }
 }
 else {
-return refuse(validate54, instancePath+path286, 18);
+}
+}
+}
+}
+}
+else {
+return refuse(validate54, instancePath+path287, 18);
 }
 }
 }
@@ -14584,7 +14600,7 @@ let data15 = data.afterwards;
 if(true){
 if(isArray(data15)){
 if(data15.length > 50){
-return refuse(validate54, instancePath+path289, 78);
+return refuse(validate54, instancePath+path290, 78);
 }
 else {
 const len1 = data15.length;
@@ -14593,16 +14609,16 @@ let data16 = data15[i1];
 if(true){
 if(isString(data16)){
 if(!pattern104.test(data16)){
-return refuse(validate54, instancePath+path290 + i1, 114);
+return refuse(validate54, instancePath+path291 + i1, 114);
 }
 else {
 if(isLonger(data16, 5000)){
-return refuse(validate54, instancePath+path290 + i1, 95);
+return refuse(validate54, instancePath+path291 + i1, 95);
 }
 }
 }
 else {
-return refuse(validate54, instancePath+path290 + i1, 1);
+return refuse(validate54, instancePath+path291 + i1, 1);
 }
 }
 if(!true){
@@ -14612,7 +14628,7 @@ break;
 }
 }
 else {
-return refuse(validate54, instancePath+path289, 14);
+return refuse(validate54, instancePath+path290, 14);
 }
 }
 }
@@ -14672,16 +14688,16 @@ let data0 = data.path;
 if(true){
 if(isString(data0)){
 if(!pattern45.test(data0)){
-return refuse(validate55, instancePath+path69, 71);
+return refuse(validate55, instancePath+path70, 71);
 }
 else {
 if(isLonger(data0, 4096)){
-return refuse(validate55, instancePath+path69, 34);
+return refuse(validate55, instancePath+path70, 34);
 }
 }
 }
 else {
-return refuse(validate55, instancePath+path69, 1);
+return refuse(validate55, instancePath+path70, 1);
 }
 }
 }
@@ -14693,16 +14709,16 @@ let data1 = data.source;
 if(true){
 if(isString(data1)){
 if(!pattern176.test(data1)){
-return refuse(validate55, instancePath+path134, 160);
+return refuse(validate55, instancePath+path135, 160);
 }
 else {
 if(isLonger(data1, 4096)){
-return refuse(validate55, instancePath+path134, 34);
+return refuse(validate55, instancePath+path135, 34);
 }
 }
 }
 else {
-return refuse(validate55, instancePath+path134, 1);
+return refuse(validate55, instancePath+path135, 1);
 }
 }
 }
@@ -14729,7 +14745,7 @@ let data3 = data.options;
 if(true){
 if(isArray(data3)){
 if(data3.length > 64){
-return refuse(validate55, instancePath+path174, 41);
+return refuse(validate55, instancePath+path175, 41);
 }
 else {
 const len0 = data3.length;
@@ -14738,11 +14754,11 @@ let data4 = data3[i0];
 if(true){
 if(isString(data4)){
 if(!pattern178.test(data4)){
-return refuse(validate55, instancePath+path211 + i0, 162);
+return refuse(validate55, instancePath+path212 + i0, 162);
 }
 }
 else {
-return refuse(validate55, instancePath+path211 + i0, 1);
+return refuse(validate55, instancePath+path212 + i0, 1);
 }
 }
 if(!true){
@@ -14752,7 +14768,7 @@ break;
 }
 }
 else {
-return refuse(validate55, instancePath+path174, 14);
+return refuse(validate55, instancePath+path175, 14);
 }
 }
 if(true){
@@ -14827,11 +14843,11 @@ let data1 = data.characterSet;
 if(true){
 if(isString(data1)){
 if(!pattern180.test(data1)){
-return refuse(validate56, instancePath+path291, 164);
+return refuse(validate56, instancePath+path292, 164);
 }
 }
 else {
-return refuse(validate56, instancePath+path291, 1);
+return refuse(validate56, instancePath+path292, 1);
 }
 }
 }
@@ -14843,11 +14859,11 @@ let data2 = data.collation;
 if(true){
 if(isString(data2)){
 if(!pattern180.test(data2)){
-return refuse(validate56, instancePath+path292, 164);
+return refuse(validate56, instancePath+path293, 164);
 }
 }
 else {
-return refuse(validate56, instancePath+path292, 1);
+return refuse(validate56, instancePath+path293, 1);
 }
 }
 }
@@ -14860,7 +14876,7 @@ if(true){
 if(isTable(data3)){
 for(const key1 in data3){
 if(!(((key1 === "host") || (key1 === "port")) || (key1 === "optionFile"))){
-return refuse(validate56, instancePath+path224, 0);
+return refuse(validate56, instancePath+path225, 0);
 break;
 }
 }
@@ -14870,16 +14886,16 @@ let data4 = data3.host;
 if(true){
 if(isString(data4)){
 if(isLonger(data4, 255)){
-return refuse(validate56, instancePath+path293, 43);
+return refuse(validate56, instancePath+path294, 43);
 }
 else {
 if(data4.length < 1){
-return refuse(validate56, instancePath+path293, 21);
+return refuse(validate56, instancePath+path294, 21);
 }
 }
 }
 else {
-return refuse(validate56, instancePath+path293, 1);
+return refuse(validate56, instancePath+path294, 1);
 }
 }
 }
@@ -14889,16 +14905,16 @@ if(true){
 if(data3.port !== undefined){
 let data5 = data3.port;
 if(!(isInteger(data5))){
-return refuse(validate56, instancePath+path294, 3);
+return refuse(validate56, instancePath+path295, 3);
 }
 if(true){
 if(isNumber(data5)){
 if(data5 > 65535 || isNaN(data5)){
-return refuse(validate56, instancePath+path294, 44);
+return refuse(validate56, instancePath+path295, 44);
 }
 else {
 if(data5 < 1 || isNaN(data5)){
-return refuse(validate56, instancePath+path294, 5);
+return refuse(validate56, instancePath+path295, 5);
 }
 }
 }
@@ -14912,16 +14928,16 @@ let data6 = data3.optionFile;
 if(true){
 if(isString(data6)){
 if(!pattern45.test(data6)){
-return refuse(validate56, instancePath+path295, 71);
+return refuse(validate56, instancePath+path296, 71);
 }
 else {
 if(isLonger(data6, 4096)){
-return refuse(validate56, instancePath+path295, 34);
+return refuse(validate56, instancePath+path296, 34);
 }
 }
 }
 else {
-return refuse(validate56, instancePath+path295, 1);
+return refuse(validate56, instancePath+path296, 1);
 }
 }
 }
@@ -14932,7 +14948,7 @@ else {
 }
 }
 else {
-return refuse(validate56, instancePath+path224, 18);
+return refuse(validate56, instancePath+path225, 18);
 }
 }
 }
@@ -14982,21 +14998,21 @@ let data0 = data.user;
 if(true){
 if(isString(data0)){
 if(!pattern179.test(data0)){
-return refuse(validate57, instancePath+path173, 163);
+return refuse(validate57, instancePath+path174, 163);
 }
 else {
 if(isLonger(data0, 80)){
-return refuse(validate57, instancePath+path173, 165);
+return refuse(validate57, instancePath+path174, 165);
 }
 else {
 if(data0.length < 1){
-return refuse(validate57, instancePath+path173, 21);
+return refuse(validate57, instancePath+path174, 21);
 }
 }
 }
 }
 else {
-return refuse(validate57, instancePath+path173, 1);
+return refuse(validate57, instancePath+path174, 1);
 }
 }
 }
@@ -15007,11 +15023,11 @@ let data1 = data.from;
 if(true){
 if(isString(data1)){
 if(!pattern184.test(data1)){
-return refuse(validate57, instancePath+path184, 166);
+return refuse(validate57, instancePath+path185, 166);
 }
 }
 else {
-return refuse(validate57, instancePath+path184, 1);
+return refuse(validate57, instancePath+path185, 1);
 }
 }
 if(true){
@@ -15020,40 +15036,14 @@ let data2 = data.database;
 if(true){
 if(isString(data2)){
 if(!pattern179.test(data2)){
-return refuse(validate57, instancePath+path296, 163);
-}
-else {
-if(isLonger(data2, 64)){
-return refuse(validate57, instancePath+path296, 20);
-}
-else {
-if(data2.length < 1){
-return refuse(validate57, instancePath+path296, 21);
-}
-}
-}
-}
-else {
-return refuse(validate57, instancePath+path296, 1);
-}
-}
-}
-else {
-}
-if(true){
-if(data.table !== undefined){
-let data3 = data.table;
-if(true){
-if(isString(data3)){
-if(!pattern179.test(data3)){
 return refuse(validate57, instancePath+path297, 163);
 }
 else {
-if(isLonger(data3, 64)){
+if(isLonger(data2, 64)){
 return refuse(validate57, instancePath+path297, 20);
 }
 else {
-if(data3.length < 1){
+if(data2.length < 1){
 return refuse(validate57, instancePath+path297, 21);
 }
 }
@@ -15067,16 +15057,42 @@ return refuse(validate57, instancePath+path297, 1);
 else {
 }
 if(true){
+if(data.table !== undefined){
+let data3 = data.table;
+if(true){
+if(isString(data3)){
+if(!pattern179.test(data3)){
+return refuse(validate57, instancePath+path298, 163);
+}
+else {
+if(isLonger(data3, 64)){
+return refuse(validate57, instancePath+path298, 20);
+}
+else {
+if(data3.length < 1){
+return refuse(validate57, instancePath+path298, 21);
+}
+}
+}
+}
+else {
+return refuse(validate57, instancePath+path298, 1);
+}
+}
+}
+else {
+}
+if(true){
 if(data.privileges !== undefined){
 let data4 = data.privileges;
 if(true){
 if(isArray(data4)){
 if(data4.length > 100){
-return refuse(validate57, instancePath+path298, 37);
+return refuse(validate57, instancePath+path299, 37);
 }
 else {
 if(data4.length < 1){
-return refuse(validate57, instancePath+path298, 42);
+return refuse(validate57, instancePath+path299, 42);
 }
 else {
 const len0 = data4.length;
@@ -15085,11 +15101,11 @@ let data5 = data4[i0];
 if(true){
 if(isString(data5)){
 if(!pattern187.test(data5)){
-return refuse(validate57, instancePath+path299 + i0, 167);
+return refuse(validate57, instancePath+path300 + i0, 167);
 }
 }
 else {
-return refuse(validate57, instancePath+path299 + i0, 1);
+return refuse(validate57, instancePath+path300 + i0, 1);
 }
 }
 if(!true){
@@ -15100,7 +15116,7 @@ break;
 }
 }
 else {
-return refuse(validate57, instancePath+path298, 14);
+return refuse(validate57, instancePath+path299, 14);
 }
 }
 }
@@ -15113,7 +15129,7 @@ if(true){
 if(isTable(data6)){
 for(const key1 in data6){
 if(!(((key1 === "host") || (key1 === "port")) || (key1 === "optionFile"))){
-return refuse(validate57, instancePath+path224, 0);
+return refuse(validate57, instancePath+path225, 0);
 break;
 }
 }
@@ -15123,16 +15139,16 @@ let data7 = data6.host;
 if(true){
 if(isString(data7)){
 if(isLonger(data7, 255)){
-return refuse(validate57, instancePath+path293, 43);
+return refuse(validate57, instancePath+path294, 43);
 }
 else {
 if(data7.length < 1){
-return refuse(validate57, instancePath+path293, 21);
+return refuse(validate57, instancePath+path294, 21);
 }
 }
 }
 else {
-return refuse(validate57, instancePath+path293, 1);
+return refuse(validate57, instancePath+path294, 1);
 }
 }
 }
@@ -15142,16 +15158,16 @@ if(true){
 if(data6.port !== undefined){
 let data8 = data6.port;
 if(!(isInteger(data8))){
-return refuse(validate57, instancePath+path294, 3);
+return refuse(validate57, instancePath+path295, 3);
 }
 if(true){
 if(isNumber(data8)){
 if(data8 > 65535 || isNaN(data8)){
-return refuse(validate57, instancePath+path294, 44);
+return refuse(validate57, instancePath+path295, 44);
 }
 else {
 if(data8 < 1 || isNaN(data8)){
-return refuse(validate57, instancePath+path294, 5);
+return refuse(validate57, instancePath+path295, 5);
 }
 }
 }
@@ -15165,16 +15181,16 @@ let data9 = data6.optionFile;
 if(true){
 if(isString(data9)){
 if(!pattern45.test(data9)){
-return refuse(validate57, instancePath+path295, 71);
+return refuse(validate57, instancePath+path296, 71);
 }
 else {
 if(isLonger(data9, 4096)){
-return refuse(validate57, instancePath+path295, 34);
+return refuse(validate57, instancePath+path296, 34);
 }
 }
 }
 else {
-return refuse(validate57, instancePath+path295, 1);
+return refuse(validate57, instancePath+path296, 1);
 }
 }
 }
@@ -15185,7 +15201,7 @@ else {
 }
 }
 else {
-return refuse(validate57, instancePath+path224, 18);
+return refuse(validate57, instancePath+path225, 18);
 }
 }
 }
@@ -15260,11 +15276,11 @@ let data1 = data.from;
 if(true){
 if(isString(data1)){
 if(!pattern184.test(data1)){
-return refuse(validate58, instancePath+path184, 166);
+return refuse(validate58, instancePath+path185, 166);
 }
 }
 else {
-return refuse(validate58, instancePath+path184, 1);
+return refuse(validate58, instancePath+path185, 1);
 }
 }
 if(true){
@@ -15273,16 +15289,16 @@ let data2 = data.password;
 if(true){
 if(isString(data2)){
 if(isLonger(data2, 256)){
-return refuse(validate58, instancePath+path73, 51);
+return refuse(validate58, instancePath+path74, 51);
 }
 else {
 if(data2.length < 1){
-return refuse(validate58, instancePath+path73, 21);
+return refuse(validate58, instancePath+path74, 21);
 }
 }
 }
 else {
-return refuse(validate58, instancePath+path73, 1);
+return refuse(validate58, instancePath+path74, 1);
 }
 }
 }
@@ -15292,10 +15308,10 @@ if(true){
 if(data.socket !== undefined){
 let data3 = data.socket;
 if(typeof data3 !== "boolean"){
-return refuse(validate58, instancePath+path300, 28);
+return refuse(validate58, instancePath+path301, 28);
 }
 if(true !== data3){
-return refuse(validate58, instancePath+path300, 2);
+return refuse(validate58, instancePath+path301, 2);
 }
 }
 else {
@@ -15307,7 +15323,7 @@ if(true){
 if(isTable(data4)){
 for(const key1 in data4){
 if(!(((key1 === "host") || (key1 === "port")) || (key1 === "optionFile"))){
-return refuse(validate58, instancePath+path224, 0);
+return refuse(validate58, instancePath+path225, 0);
 break;
 }
 }
@@ -15317,16 +15333,16 @@ let data5 = data4.host;
 if(true){
 if(isString(data5)){
 if(isLonger(data5, 255)){
-return refuse(validate58, instancePath+path293, 43);
+return refuse(validate58, instancePath+path294, 43);
 }
 else {
 if(data5.length < 1){
-return refuse(validate58, instancePath+path293, 21);
+return refuse(validate58, instancePath+path294, 21);
 }
 }
 }
 else {
-return refuse(validate58, instancePath+path293, 1);
+return refuse(validate58, instancePath+path294, 1);
 }
 }
 }
@@ -15336,16 +15352,16 @@ if(true){
 if(data4.port !== undefined){
 let data6 = data4.port;
 if(!(isInteger(data6))){
-return refuse(validate58, instancePath+path294, 3);
+return refuse(validate58, instancePath+path295, 3);
 }
 if(true){
 if(isNumber(data6)){
 if(data6 > 65535 || isNaN(data6)){
-return refuse(validate58, instancePath+path294, 44);
+return refuse(validate58, instancePath+path295, 44);
 }
 else {
 if(data6 < 1 || isNaN(data6)){
-return refuse(validate58, instancePath+path294, 5);
+return refuse(validate58, instancePath+path295, 5);
 }
 }
 }
@@ -15359,16 +15375,16 @@ let data7 = data4.optionFile;
 if(true){
 if(isString(data7)){
 if(!pattern45.test(data7)){
-return refuse(validate58, instancePath+path295, 71);
+return refuse(validate58, instancePath+path296, 71);
 }
 else {
 if(isLonger(data7, 4096)){
-return refuse(validate58, instancePath+path295, 34);
+return refuse(validate58, instancePath+path296, 34);
 }
 }
 }
 else {
-return refuse(validate58, instancePath+path295, 1);
+return refuse(validate58, instancePath+path296, 1);
 }
 }
 }
@@ -15379,7 +15395,7 @@ else {
 }
 }
 else {
-return refuse(validate58, instancePath+path224, 18);
+return refuse(validate58, instancePath+path225, 18);
 }
 }
 }
@@ -15472,16 +15488,16 @@ let data2 = data.atLeast;
 if(true){
 if(isString(data2)){
 if(!pattern193.test(data2)){
-return refuse(validate59, instancePath+path169, 169);
+return refuse(validate59, instancePath+path170, 169);
 }
 else {
 if(isLonger(data2, 200)){
-return refuse(validate59, instancePath+path169, 25);
+return refuse(validate59, instancePath+path170, 25);
 }
 }
 }
 else {
-return refuse(validate59, instancePath+path169, 1);
+return refuse(validate59, instancePath+path170, 1);
 }
 }
 }
@@ -15509,7 +15525,7 @@ let data5 = data.replaces;
 if(true){
 if(isArray(data5)){
 if(data5.length > 100){
-return refuse(validate59, instancePath+path301, 37);
+return refuse(validate59, instancePath+path302, 37);
 }
 else {
 const len0 = data5.length;
@@ -15518,16 +15534,16 @@ let data6 = data5[i0];
 if(true){
 if(isString(data6)){
 if(!pattern192.test(data6)){
-return refuse(validate59, instancePath+path302 + i0, 168);
+return refuse(validate59, instancePath+path303 + i0, 168);
 }
 else {
 if(isLonger(data6, 200)){
-return refuse(validate59, instancePath+path302 + i0, 25);
+return refuse(validate59, instancePath+path303 + i0, 25);
 }
 }
 }
 else {
-return refuse(validate59, instancePath+path302 + i0, 1);
+return refuse(validate59, instancePath+path303 + i0, 1);
 }
 }
 if(!true){
@@ -15537,7 +15553,7 @@ break;
 }
 }
 else {
-return refuse(validate59, instancePath+path301, 14);
+return refuse(validate59, instancePath+path302, 14);
 }
 }
 }
@@ -15561,7 +15577,7 @@ else {
 }
 if(true){
 if(typeof data.start !== "boolean"){
-return refuse(validate59, instancePath+path101, 28);
+return refuse(validate59, instancePath+path102, 28);
 }
 }
 }
@@ -15607,10 +15623,10 @@ break;
 if(true){
 let data0 = data.only;
 if(!isString(data0)){
-return refuse(validate60, instancePath+path303, 1);
+return refuse(validate60, instancePath+path304, 1);
 }
 if(!((data0 === "all") || (data0 === "security"))){
-return refuse(validate60, instancePath+path303, 50);
+return refuse(validate60, instancePath+path304, 50);
 }
 if(true){
 if(data.packages !== undefined){
@@ -15627,11 +15643,11 @@ let data2 = data1[i0];
 if(true){
 if(isString(data2)){
 if(!pattern196.test(data2)){
-return refuse(validate60, instancePath+path304 + i0, 170);
+return refuse(validate60, instancePath+path305 + i0, 170);
 }
 }
 else {
-return refuse(validate60, instancePath+path304 + i0, 1);
+return refuse(validate60, instancePath+path305 + i0, 1);
 }
 }
 if(!true){
@@ -15652,7 +15668,7 @@ let data3 = data.except;
 if(true){
 if(isArray(data3)){
 if(data3.length > 1000){
-return refuse(validate60, instancePath+path225, 30);
+return refuse(validate60, instancePath+path226, 30);
 }
 else {
 const len1 = data3.length;
@@ -15661,16 +15677,16 @@ let data4 = data3[i1];
 if(true){
 if(isString(data4)){
 if(!pattern197.test(data4)){
-return refuse(validate60, instancePath+path226 + i1, 171);
+return refuse(validate60, instancePath+path227 + i1, 171);
 }
 else {
 if(isLonger(data4, 200)){
-return refuse(validate60, instancePath+path226 + i1, 25);
+return refuse(validate60, instancePath+path227 + i1, 25);
 }
 }
 }
 else {
-return refuse(validate60, instancePath+path226 + i1, 1);
+return refuse(validate60, instancePath+path227 + i1, 1);
 }
 }
 if(!true){
@@ -15680,7 +15696,7 @@ break;
 }
 }
 else {
-return refuse(validate60, instancePath+path225, 14);
+return refuse(validate60, instancePath+path226, 14);
 }
 }
 }
@@ -15747,21 +15763,21 @@ let data1 = data.owner;
 if(true){
 if(isString(data1)){
 if(!pattern88.test(data1)){
-return refuse(validate61, instancePath+path163, 106);
+return refuse(validate61, instancePath+path164, 106);
 }
 else {
 if(isLonger(data1, 63)){
-return refuse(validate61, instancePath+path163, 172);
+return refuse(validate61, instancePath+path164, 172);
 }
 else {
 if(data1.length < 1){
-return refuse(validate61, instancePath+path163, 21);
+return refuse(validate61, instancePath+path164, 21);
 }
 }
 }
 }
 else {
-return refuse(validate61, instancePath+path163, 1);
+return refuse(validate61, instancePath+path164, 1);
 }
 }
 }
@@ -15781,11 +15797,11 @@ let data3 = data.encoding;
 if(true){
 if(isString(data3)){
 if(!pattern200.test(data3)){
-return refuse(validate61, instancePath+path227, 173);
+return refuse(validate61, instancePath+path228, 173);
 }
 }
 else {
-return refuse(validate61, instancePath+path227, 1);
+return refuse(validate61, instancePath+path228, 1);
 }
 }
 }
@@ -15797,93 +15813,14 @@ let data4 = data.locale;
 if(true){
 if(isString(data4)){
 if(!pattern88.test(data4)){
-return refuse(validate61, instancePath+path305, 106);
-}
-else {
-if(isLonger(data4, 63)){
-return refuse(validate61, instancePath+path305, 172);
-}
-else {
-if(data4.length < 1){
-return refuse(validate61, instancePath+path305, 21);
-}
-}
-}
-}
-else {
-return refuse(validate61, instancePath+path305, 1);
-}
-}
-}
-else {
-}
-if(true){
-if(data.server !== undefined){
-let data5 = data.server;
-if(true){
-if(isTable(data5)){
-for(const key1 in data5){
-if(!(((((((key1 === "host") || (key1 === "port")) || (key1 === "user")) || (key1 === "passwordFile")) || (key1 === "sslMode")) || (key1 === "authority")) || (key1 === "service"))){
-return refuse(validate61, instancePath+path224, 0);
-break;
-}
-}
-if(true){
-if(data5.host !== undefined){
-let data6 = data5.host;
-if(true){
-if(isString(data6)){
-if(isLonger(data6, 255)){
-return refuse(validate61, instancePath+path293, 43);
-}
-else {
-if(data6.length < 1){
-return refuse(validate61, instancePath+path293, 21);
-}
-}
-}
-else {
-return refuse(validate61, instancePath+path293, 1);
-}
-}
-}
-else {
-}
-if(true){
-if(data5.port !== undefined){
-let data7 = data5.port;
-if(!(isInteger(data7))){
-return refuse(validate61, instancePath+path294, 3);
-}
-if(true){
-if(isNumber(data7)){
-if(data7 > 65535 || isNaN(data7)){
-return refuse(validate61, instancePath+path294, 44);
-}
-else {
-if(data7 < 1 || isNaN(data7)){
-return refuse(validate61, instancePath+path294, 5);
-}
-}
-}
-}
-}
-else {
-}
-if(true){
-if(data5.user !== undefined){
-let data8 = data5.user;
-if(true){
-if(isString(data8)){
-if(!pattern88.test(data8)){
 return refuse(validate61, instancePath+path306, 106);
 }
 else {
-if(isLonger(data8, 63)){
+if(isLonger(data4, 63)){
 return refuse(validate61, instancePath+path306, 172);
 }
 else {
-if(data8.length < 1){
+if(data4.length < 1){
 return refuse(validate61, instancePath+path306, 21);
 }
 }
@@ -15897,16 +15834,74 @@ return refuse(validate61, instancePath+path306, 1);
 else {
 }
 if(true){
-if(data5.passwordFile !== undefined){
-let data9 = data5.passwordFile;
+if(data.server !== undefined){
+let data5 = data.server;
 if(true){
-if(isString(data9)){
-if(!pattern45.test(data9)){
-return refuse(validate61, instancePath+path307, 71);
+if(isTable(data5)){
+for(const key1 in data5){
+if(!(((((((key1 === "host") || (key1 === "port")) || (key1 === "user")) || (key1 === "passwordFile")) || (key1 === "sslMode")) || (key1 === "authority")) || (key1 === "service"))){
+return refuse(validate61, instancePath+path225, 0);
+break;
+}
+}
+if(true){
+if(data5.host !== undefined){
+let data6 = data5.host;
+if(true){
+if(isString(data6)){
+if(isLonger(data6, 255)){
+return refuse(validate61, instancePath+path294, 43);
 }
 else {
-if(isLonger(data9, 4096)){
-return refuse(validate61, instancePath+path307, 34);
+if(data6.length < 1){
+return refuse(validate61, instancePath+path294, 21);
+}
+}
+}
+else {
+return refuse(validate61, instancePath+path294, 1);
+}
+}
+}
+else {
+}
+if(true){
+if(data5.port !== undefined){
+let data7 = data5.port;
+if(!(isInteger(data7))){
+return refuse(validate61, instancePath+path295, 3);
+}
+if(true){
+if(isNumber(data7)){
+if(data7 > 65535 || isNaN(data7)){
+return refuse(validate61, instancePath+path295, 44);
+}
+else {
+if(data7 < 1 || isNaN(data7)){
+return refuse(validate61, instancePath+path295, 5);
+}
+}
+}
+}
+}
+else {
+}
+if(true){
+if(data5.user !== undefined){
+let data8 = data5.user;
+if(true){
+if(isString(data8)){
+if(!pattern88.test(data8)){
+return refuse(validate61, instancePath+path307, 106);
+}
+else {
+if(isLonger(data8, 63)){
+return refuse(validate61, instancePath+path307, 172);
+}
+else {
+if(data8.length < 1){
+return refuse(validate61, instancePath+path307, 21);
+}
 }
 }
 }
@@ -15918,13 +15913,34 @@ return refuse(validate61, instancePath+path307, 1);
 else {
 }
 if(true){
+if(data5.passwordFile !== undefined){
+let data9 = data5.passwordFile;
+if(true){
+if(isString(data9)){
+if(!pattern45.test(data9)){
+return refuse(validate61, instancePath+path308, 71);
+}
+else {
+if(isLonger(data9, 4096)){
+return refuse(validate61, instancePath+path308, 34);
+}
+}
+}
+else {
+return refuse(validate61, instancePath+path308, 1);
+}
+}
+}
+else {
+}
+if(true){
 if(data5.sslMode !== undefined){
 let data10 = data5.sslMode;
 if(!isString(data10)){
-return refuse(validate61, instancePath+path308, 1);
+return refuse(validate61, instancePath+path309, 1);
 }
 if(!(((((data10 === "disable") || (data10 === "prefer")) || (data10 === "require")) || (data10 === "verify-ca")) || (data10 === "verify-full"))){
-return refuse(validate61, instancePath+path308, 50);
+return refuse(validate61, instancePath+path309, 50);
 }
 }
 else {
@@ -15935,16 +15951,16 @@ let data11 = data5.authority;
 if(true){
 if(isString(data11)){
 if(!pattern45.test(data11)){
-return refuse(validate61, instancePath+path309, 71);
+return refuse(validate61, instancePath+path310, 71);
 }
 else {
 if(isLonger(data11, 4096)){
-return refuse(validate61, instancePath+path309, 34);
+return refuse(validate61, instancePath+path310, 34);
 }
 }
 }
 else {
-return refuse(validate61, instancePath+path309, 1);
+return refuse(validate61, instancePath+path310, 1);
 }
 }
 }
@@ -15956,21 +15972,21 @@ let data12 = data5.service;
 if(true){
 if(isString(data12)){
 if(!pattern88.test(data12)){
-return refuse(validate61, instancePath+path310, 106);
+return refuse(validate61, instancePath+path311, 106);
 }
 else {
 if(isLonger(data12, 63)){
-return refuse(validate61, instancePath+path310, 172);
+return refuse(validate61, instancePath+path311, 172);
 }
 else {
 if(data12.length < 1){
-return refuse(validate61, instancePath+path310, 21);
+return refuse(validate61, instancePath+path311, 21);
 }
 }
 }
 }
 else {
-return refuse(validate61, instancePath+path310, 1);
+return refuse(validate61, instancePath+path311, 1);
 }
 }
 }
@@ -15985,7 +16001,7 @@ else {
 }
 }
 else {
-return refuse(validate61, instancePath+path224, 18);
+return refuse(validate61, instancePath+path225, 18);
 }
 }
 }
@@ -16058,21 +16074,21 @@ let data1 = data.database;
 if(true){
 if(isString(data1)){
 if(!pattern88.test(data1)){
-return refuse(validate62, instancePath+path296, 106);
+return refuse(validate62, instancePath+path297, 106);
 }
 else {
 if(isLonger(data1, 63)){
-return refuse(validate62, instancePath+path296, 172);
+return refuse(validate62, instancePath+path297, 172);
 }
 else {
 if(data1.length < 1){
-return refuse(validate62, instancePath+path296, 21);
+return refuse(validate62, instancePath+path297, 21);
 }
 }
 }
 }
 else {
-return refuse(validate62, instancePath+path296, 1);
+return refuse(validate62, instancePath+path297, 1);
 }
 }
 }
@@ -16111,7 +16127,7 @@ if(true){
 if(isTable(data3)){
 for(const key1 in data3){
 if(!(((((((key1 === "host") || (key1 === "port")) || (key1 === "user")) || (key1 === "passwordFile")) || (key1 === "sslMode")) || (key1 === "authority")) || (key1 === "service"))){
-return refuse(validate62, instancePath+path224, 0);
+return refuse(validate62, instancePath+path225, 0);
 break;
 }
 }
@@ -16121,16 +16137,16 @@ let data4 = data3.host;
 if(true){
 if(isString(data4)){
 if(isLonger(data4, 255)){
-return refuse(validate62, instancePath+path293, 43);
+return refuse(validate62, instancePath+path294, 43);
 }
 else {
 if(data4.length < 1){
-return refuse(validate62, instancePath+path293, 21);
+return refuse(validate62, instancePath+path294, 21);
 }
 }
 }
 else {
-return refuse(validate62, instancePath+path293, 1);
+return refuse(validate62, instancePath+path294, 1);
 }
 }
 }
@@ -16140,16 +16156,16 @@ if(true){
 if(data3.port !== undefined){
 let data5 = data3.port;
 if(!(isInteger(data5))){
-return refuse(validate62, instancePath+path294, 3);
+return refuse(validate62, instancePath+path295, 3);
 }
 if(true){
 if(isNumber(data5)){
 if(data5 > 65535 || isNaN(data5)){
-return refuse(validate62, instancePath+path294, 44);
+return refuse(validate62, instancePath+path295, 44);
 }
 else {
 if(data5 < 1 || isNaN(data5)){
-return refuse(validate62, instancePath+path294, 5);
+return refuse(validate62, instancePath+path295, 5);
 }
 }
 }
@@ -16163,37 +16179,16 @@ let data6 = data3.user;
 if(true){
 if(isString(data6)){
 if(!pattern88.test(data6)){
-return refuse(validate62, instancePath+path306, 106);
+return refuse(validate62, instancePath+path307, 106);
 }
 else {
 if(isLonger(data6, 63)){
-return refuse(validate62, instancePath+path306, 172);
+return refuse(validate62, instancePath+path307, 172);
 }
 else {
 if(data6.length < 1){
-return refuse(validate62, instancePath+path306, 21);
+return refuse(validate62, instancePath+path307, 21);
 }
-}
-}
-}
-else {
-return refuse(validate62, instancePath+path306, 1);
-}
-}
-}
-else {
-}
-if(true){
-if(data3.passwordFile !== undefined){
-let data7 = data3.passwordFile;
-if(true){
-if(isString(data7)){
-if(!pattern45.test(data7)){
-return refuse(validate62, instancePath+path307, 71);
-}
-else {
-if(isLonger(data7, 4096)){
-return refuse(validate62, instancePath+path307, 34);
 }
 }
 }
@@ -16205,13 +16200,34 @@ return refuse(validate62, instancePath+path307, 1);
 else {
 }
 if(true){
+if(data3.passwordFile !== undefined){
+let data7 = data3.passwordFile;
+if(true){
+if(isString(data7)){
+if(!pattern45.test(data7)){
+return refuse(validate62, instancePath+path308, 71);
+}
+else {
+if(isLonger(data7, 4096)){
+return refuse(validate62, instancePath+path308, 34);
+}
+}
+}
+else {
+return refuse(validate62, instancePath+path308, 1);
+}
+}
+}
+else {
+}
+if(true){
 if(data3.sslMode !== undefined){
 let data8 = data3.sslMode;
 if(!isString(data8)){
-return refuse(validate62, instancePath+path308, 1);
+return refuse(validate62, instancePath+path309, 1);
 }
 if(!(((((data8 === "disable") || (data8 === "prefer")) || (data8 === "require")) || (data8 === "verify-ca")) || (data8 === "verify-full"))){
-return refuse(validate62, instancePath+path308, 50);
+return refuse(validate62, instancePath+path309, 50);
 }
 }
 else {
@@ -16222,16 +16238,16 @@ let data9 = data3.authority;
 if(true){
 if(isString(data9)){
 if(!pattern45.test(data9)){
-return refuse(validate62, instancePath+path309, 71);
+return refuse(validate62, instancePath+path310, 71);
 }
 else {
 if(isLonger(data9, 4096)){
-return refuse(validate62, instancePath+path309, 34);
+return refuse(validate62, instancePath+path310, 34);
 }
 }
 }
 else {
-return refuse(validate62, instancePath+path309, 1);
+return refuse(validate62, instancePath+path310, 1);
 }
 }
 }
@@ -16243,21 +16259,21 @@ let data10 = data3.service;
 if(true){
 if(isString(data10)){
 if(!pattern88.test(data10)){
-return refuse(validate62, instancePath+path310, 106);
+return refuse(validate62, instancePath+path311, 106);
 }
 else {
 if(isLonger(data10, 63)){
-return refuse(validate62, instancePath+path310, 172);
+return refuse(validate62, instancePath+path311, 172);
 }
 else {
 if(data10.length < 1){
-return refuse(validate62, instancePath+path310, 21);
+return refuse(validate62, instancePath+path311, 21);
 }
 }
 }
 }
 else {
-return refuse(validate62, instancePath+path310, 1);
+return refuse(validate62, instancePath+path311, 1);
 }
 }
 }
@@ -16272,7 +16288,7 @@ else {
 }
 }
 else {
-return refuse(validate62, instancePath+path224, 18);
+return refuse(validate62, instancePath+path225, 18);
 }
 }
 }
@@ -16320,21 +16336,21 @@ let data0 = data.user;
 if(true){
 if(isString(data0)){
 if(!pattern88.test(data0)){
-return refuse(validate63, instancePath+path173, 106);
+return refuse(validate63, instancePath+path174, 106);
 }
 else {
 if(isLonger(data0, 63)){
-return refuse(validate63, instancePath+path173, 172);
+return refuse(validate63, instancePath+path174, 172);
 }
 else {
 if(data0.length < 1){
-return refuse(validate63, instancePath+path173, 21);
+return refuse(validate63, instancePath+path174, 21);
 }
 }
 }
 }
 else {
-return refuse(validate63, instancePath+path173, 1);
+return refuse(validate63, instancePath+path174, 1);
 }
 }
 }
@@ -16344,10 +16360,10 @@ if(true){
 if(data.privilege !== undefined){
 let data1 = data.privilege;
 if(!isString(data1)){
-return refuse(validate63, instancePath+path311, 1);
+return refuse(validate63, instancePath+path312, 1);
 }
 if(!(((((((((((data1 === "CONNECT") || (data1 === "CREATE")) || (data1 === "TEMPORARY")) || (data1 === "USAGE")) || (data1 === "SELECT")) || (data1 === "INSERT")) || (data1 === "UPDATE")) || (data1 === "DELETE")) || (data1 === "TRUNCATE")) || (data1 === "REFERENCES")) || (data1 === "TRIGGER"))){
-return refuse(validate63, instancePath+path311, 50);
+return refuse(validate63, instancePath+path312, 50);
 }
 }
 else {
@@ -16356,10 +16372,10 @@ if(true){
 if(data.on !== undefined){
 let data2 = data.on;
 if(!isString(data2)){
-return refuse(validate63, instancePath+path312, 1);
+return refuse(validate63, instancePath+path313, 1);
 }
 if(!((((data2 === "database") || (data2 === "schema")) || (data2 === "tables")) || (data2 === "sequences"))){
-return refuse(validate63, instancePath+path312, 50);
+return refuse(validate63, instancePath+path313, 50);
 }
 }
 else {
@@ -16370,21 +16386,21 @@ let data3 = data.database;
 if(true){
 if(isString(data3)){
 if(!pattern88.test(data3)){
-return refuse(validate63, instancePath+path296, 106);
+return refuse(validate63, instancePath+path297, 106);
 }
 else {
 if(isLonger(data3, 63)){
-return refuse(validate63, instancePath+path296, 172);
+return refuse(validate63, instancePath+path297, 172);
 }
 else {
 if(data3.length < 1){
-return refuse(validate63, instancePath+path296, 21);
+return refuse(validate63, instancePath+path297, 21);
 }
 }
 }
 }
 else {
-return refuse(validate63, instancePath+path296, 1);
+return refuse(validate63, instancePath+path297, 1);
 }
 }
 }
@@ -16395,21 +16411,21 @@ let data4 = data.schema;
 if(true){
 if(isString(data4)){
 if(!pattern88.test(data4)){
-return refuse(validate63, instancePath+path106, 106);
+return refuse(validate63, instancePath+path107, 106);
 }
 else {
 if(isLonger(data4, 63)){
-return refuse(validate63, instancePath+path106, 172);
+return refuse(validate63, instancePath+path107, 172);
 }
 else {
 if(data4.length < 1){
-return refuse(validate63, instancePath+path106, 21);
+return refuse(validate63, instancePath+path107, 21);
 }
 }
 }
 }
 else {
-return refuse(validate63, instancePath+path106, 1);
+return refuse(validate63, instancePath+path107, 1);
 }
 }
 if(true){
@@ -16418,21 +16434,21 @@ let data5 = data.role;
 if(true){
 if(isString(data5)){
 if(!pattern88.test(data5)){
-return refuse(validate63, instancePath+path313, 106);
+return refuse(validate63, instancePath+path314, 106);
 }
 else {
 if(isLonger(data5, 63)){
-return refuse(validate63, instancePath+path313, 172);
+return refuse(validate63, instancePath+path314, 172);
 }
 else {
 if(data5.length < 1){
-return refuse(validate63, instancePath+path313, 21);
+return refuse(validate63, instancePath+path314, 21);
 }
 }
 }
 }
 else {
-return refuse(validate63, instancePath+path313, 1);
+return refuse(validate63, instancePath+path314, 1);
 }
 }
 }
@@ -16445,7 +16461,7 @@ if(true){
 if(isTable(data6)){
 for(const key1 in data6){
 if(!(((((((key1 === "host") || (key1 === "port")) || (key1 === "user")) || (key1 === "passwordFile")) || (key1 === "sslMode")) || (key1 === "authority")) || (key1 === "service"))){
-return refuse(validate63, instancePath+path224, 0);
+return refuse(validate63, instancePath+path225, 0);
 break;
 }
 }
@@ -16455,16 +16471,16 @@ let data7 = data6.host;
 if(true){
 if(isString(data7)){
 if(isLonger(data7, 255)){
-return refuse(validate63, instancePath+path293, 43);
+return refuse(validate63, instancePath+path294, 43);
 }
 else {
 if(data7.length < 1){
-return refuse(validate63, instancePath+path293, 21);
+return refuse(validate63, instancePath+path294, 21);
 }
 }
 }
 else {
-return refuse(validate63, instancePath+path293, 1);
+return refuse(validate63, instancePath+path294, 1);
 }
 }
 }
@@ -16474,16 +16490,16 @@ if(true){
 if(data6.port !== undefined){
 let data8 = data6.port;
 if(!(isInteger(data8))){
-return refuse(validate63, instancePath+path294, 3);
+return refuse(validate63, instancePath+path295, 3);
 }
 if(true){
 if(isNumber(data8)){
 if(data8 > 65535 || isNaN(data8)){
-return refuse(validate63, instancePath+path294, 44);
+return refuse(validate63, instancePath+path295, 44);
 }
 else {
 if(data8 < 1 || isNaN(data8)){
-return refuse(validate63, instancePath+path294, 5);
+return refuse(validate63, instancePath+path295, 5);
 }
 }
 }
@@ -16497,37 +16513,16 @@ let data9 = data6.user;
 if(true){
 if(isString(data9)){
 if(!pattern88.test(data9)){
-return refuse(validate63, instancePath+path306, 106);
+return refuse(validate63, instancePath+path307, 106);
 }
 else {
 if(isLonger(data9, 63)){
-return refuse(validate63, instancePath+path306, 172);
+return refuse(validate63, instancePath+path307, 172);
 }
 else {
 if(data9.length < 1){
-return refuse(validate63, instancePath+path306, 21);
+return refuse(validate63, instancePath+path307, 21);
 }
-}
-}
-}
-else {
-return refuse(validate63, instancePath+path306, 1);
-}
-}
-}
-else {
-}
-if(true){
-if(data6.passwordFile !== undefined){
-let data10 = data6.passwordFile;
-if(true){
-if(isString(data10)){
-if(!pattern45.test(data10)){
-return refuse(validate63, instancePath+path307, 71);
-}
-else {
-if(isLonger(data10, 4096)){
-return refuse(validate63, instancePath+path307, 34);
 }
 }
 }
@@ -16539,13 +16534,34 @@ return refuse(validate63, instancePath+path307, 1);
 else {
 }
 if(true){
+if(data6.passwordFile !== undefined){
+let data10 = data6.passwordFile;
+if(true){
+if(isString(data10)){
+if(!pattern45.test(data10)){
+return refuse(validate63, instancePath+path308, 71);
+}
+else {
+if(isLonger(data10, 4096)){
+return refuse(validate63, instancePath+path308, 34);
+}
+}
+}
+else {
+return refuse(validate63, instancePath+path308, 1);
+}
+}
+}
+else {
+}
+if(true){
 if(data6.sslMode !== undefined){
 let data11 = data6.sslMode;
 if(!isString(data11)){
-return refuse(validate63, instancePath+path308, 1);
+return refuse(validate63, instancePath+path309, 1);
 }
 if(!(((((data11 === "disable") || (data11 === "prefer")) || (data11 === "require")) || (data11 === "verify-ca")) || (data11 === "verify-full"))){
-return refuse(validate63, instancePath+path308, 50);
+return refuse(validate63, instancePath+path309, 50);
 }
 }
 else {
@@ -16556,16 +16572,16 @@ let data12 = data6.authority;
 if(true){
 if(isString(data12)){
 if(!pattern45.test(data12)){
-return refuse(validate63, instancePath+path309, 71);
+return refuse(validate63, instancePath+path310, 71);
 }
 else {
 if(isLonger(data12, 4096)){
-return refuse(validate63, instancePath+path309, 34);
+return refuse(validate63, instancePath+path310, 34);
 }
 }
 }
 else {
-return refuse(validate63, instancePath+path309, 1);
+return refuse(validate63, instancePath+path310, 1);
 }
 }
 }
@@ -16577,21 +16593,21 @@ let data13 = data6.service;
 if(true){
 if(isString(data13)){
 if(!pattern88.test(data13)){
-return refuse(validate63, instancePath+path310, 106);
+return refuse(validate63, instancePath+path311, 106);
 }
 else {
 if(isLonger(data13, 63)){
-return refuse(validate63, instancePath+path310, 172);
+return refuse(validate63, instancePath+path311, 172);
 }
 else {
 if(data13.length < 1){
-return refuse(validate63, instancePath+path310, 21);
+return refuse(validate63, instancePath+path311, 21);
 }
 }
 }
 }
 else {
-return refuse(validate63, instancePath+path310, 1);
+return refuse(validate63, instancePath+path311, 1);
 }
 }
 }
@@ -16606,7 +16622,7 @@ else {
 }
 }
 else {
-return refuse(validate63, instancePath+path224, 18);
+return refuse(validate63, instancePath+path225, 18);
 }
 }
 }
@@ -16683,16 +16699,16 @@ let data1 = data.password;
 if(true){
 if(isString(data1)){
 if(isLonger(data1, 1024)){
-return refuse(validate64, instancePath+path73, 40);
+return refuse(validate64, instancePath+path74, 40);
 }
 else {
 if(data1.length < 1){
-return refuse(validate64, instancePath+path73, 21);
+return refuse(validate64, instancePath+path74, 21);
 }
 }
 }
 else {
-return refuse(validate64, instancePath+path73, 1);
+return refuse(validate64, instancePath+path74, 1);
 }
 }
 }
@@ -16733,7 +16749,7 @@ if(true){
 if(isTable(data6)){
 for(const key1 in data6){
 if(!(((((((key1 === "host") || (key1 === "port")) || (key1 === "user")) || (key1 === "passwordFile")) || (key1 === "sslMode")) || (key1 === "authority")) || (key1 === "service"))){
-return refuse(validate64, instancePath+path224, 0);
+return refuse(validate64, instancePath+path225, 0);
 break;
 }
 }
@@ -16743,16 +16759,16 @@ let data7 = data6.host;
 if(true){
 if(isString(data7)){
 if(isLonger(data7, 255)){
-return refuse(validate64, instancePath+path293, 43);
+return refuse(validate64, instancePath+path294, 43);
 }
 else {
 if(data7.length < 1){
-return refuse(validate64, instancePath+path293, 21);
+return refuse(validate64, instancePath+path294, 21);
 }
 }
 }
 else {
-return refuse(validate64, instancePath+path293, 1);
+return refuse(validate64, instancePath+path294, 1);
 }
 }
 }
@@ -16762,16 +16778,16 @@ if(true){
 if(data6.port !== undefined){
 let data8 = data6.port;
 if(!(isInteger(data8))){
-return refuse(validate64, instancePath+path294, 3);
+return refuse(validate64, instancePath+path295, 3);
 }
 if(true){
 if(isNumber(data8)){
 if(data8 > 65535 || isNaN(data8)){
-return refuse(validate64, instancePath+path294, 44);
+return refuse(validate64, instancePath+path295, 44);
 }
 else {
 if(data8 < 1 || isNaN(data8)){
-return refuse(validate64, instancePath+path294, 5);
+return refuse(validate64, instancePath+path295, 5);
 }
 }
 }
@@ -16785,37 +16801,16 @@ let data9 = data6.user;
 if(true){
 if(isString(data9)){
 if(!pattern88.test(data9)){
-return refuse(validate64, instancePath+path306, 106);
+return refuse(validate64, instancePath+path307, 106);
 }
 else {
 if(isLonger(data9, 63)){
-return refuse(validate64, instancePath+path306, 172);
+return refuse(validate64, instancePath+path307, 172);
 }
 else {
 if(data9.length < 1){
-return refuse(validate64, instancePath+path306, 21);
+return refuse(validate64, instancePath+path307, 21);
 }
-}
-}
-}
-else {
-return refuse(validate64, instancePath+path306, 1);
-}
-}
-}
-else {
-}
-if(true){
-if(data6.passwordFile !== undefined){
-let data10 = data6.passwordFile;
-if(true){
-if(isString(data10)){
-if(!pattern45.test(data10)){
-return refuse(validate64, instancePath+path307, 71);
-}
-else {
-if(isLonger(data10, 4096)){
-return refuse(validate64, instancePath+path307, 34);
 }
 }
 }
@@ -16827,13 +16822,34 @@ return refuse(validate64, instancePath+path307, 1);
 else {
 }
 if(true){
+if(data6.passwordFile !== undefined){
+let data10 = data6.passwordFile;
+if(true){
+if(isString(data10)){
+if(!pattern45.test(data10)){
+return refuse(validate64, instancePath+path308, 71);
+}
+else {
+if(isLonger(data10, 4096)){
+return refuse(validate64, instancePath+path308, 34);
+}
+}
+}
+else {
+return refuse(validate64, instancePath+path308, 1);
+}
+}
+}
+else {
+}
+if(true){
 if(data6.sslMode !== undefined){
 let data11 = data6.sslMode;
 if(!isString(data11)){
-return refuse(validate64, instancePath+path308, 1);
+return refuse(validate64, instancePath+path309, 1);
 }
 if(!(((((data11 === "disable") || (data11 === "prefer")) || (data11 === "require")) || (data11 === "verify-ca")) || (data11 === "verify-full"))){
-return refuse(validate64, instancePath+path308, 50);
+return refuse(validate64, instancePath+path309, 50);
 }
 }
 else {
@@ -16844,16 +16860,16 @@ let data12 = data6.authority;
 if(true){
 if(isString(data12)){
 if(!pattern45.test(data12)){
-return refuse(validate64, instancePath+path309, 71);
+return refuse(validate64, instancePath+path310, 71);
 }
 else {
 if(isLonger(data12, 4096)){
-return refuse(validate64, instancePath+path309, 34);
+return refuse(validate64, instancePath+path310, 34);
 }
 }
 }
 else {
-return refuse(validate64, instancePath+path309, 1);
+return refuse(validate64, instancePath+path310, 1);
 }
 }
 }
@@ -16865,21 +16881,21 @@ let data13 = data6.service;
 if(true){
 if(isString(data13)){
 if(!pattern88.test(data13)){
-return refuse(validate64, instancePath+path310, 106);
+return refuse(validate64, instancePath+path311, 106);
 }
 else {
 if(isLonger(data13, 63)){
-return refuse(validate64, instancePath+path310, 172);
+return refuse(validate64, instancePath+path311, 172);
 }
 else {
 if(data13.length < 1){
-return refuse(validate64, instancePath+path310, 21);
+return refuse(validate64, instancePath+path311, 21);
 }
 }
 }
 }
 else {
-return refuse(validate64, instancePath+path310, 1);
+return refuse(validate64, instancePath+path311, 1);
 }
 }
 }
@@ -16894,7 +16910,7 @@ else {
 }
 }
 else {
-return refuse(validate64, instancePath+path224, 18);
+return refuse(validate64, instancePath+path225, 18);
 }
 }
 }
@@ -16950,16 +16966,16 @@ const _errs2 = errors;
 if(true){
 if(isString(data0)){
 if(!pattern45.test(data0)){
-return refuse(validate65, instancePath+path69, 71);
+return refuse(validate65, instancePath+path70, 71);
 }
 else {
 if(isLonger(data0, 4096)){
-return refuse(validate65, instancePath+path69, 34);
+return refuse(validate65, instancePath+path70, 34);
 }
 }
 }
 else {
-return refuse(validate65, instancePath+path69, 1);
+return refuse(validate65, instancePath+path70, 1);
 }
 }
 var valid0 = _errs2 === errors;
@@ -16984,16 +17000,16 @@ const _errs6 = errors;
 if(true){
 if(isString(data2)){
 if(!pattern143.test(data2)){
-return refuse(validate65, instancePath+path304 + i0, 139);
+return refuse(validate65, instancePath+path305 + i0, 139);
 }
 else {
 if(isLonger(data2, 1024)){
-return refuse(validate65, instancePath+path304 + i0, 40);
+return refuse(validate65, instancePath+path305 + i0, 40);
 }
 }
 }
 else {
-return refuse(validate65, instancePath+path304 + i0, 1);
+return refuse(validate65, instancePath+path305 + i0, 1);
 }
 }
 var valid1 = _errs6 === errors;
@@ -17015,16 +17031,16 @@ const _errs8 = errors;
 if(true){
 if(isString(data3)){
 if(!pattern45.test(data3)){
-return refuse(validate65, instancePath+path314, 71);
+return refuse(validate65, instancePath+path315, 71);
 }
 else {
 if(isLonger(data3, 4096)){
-return refuse(validate65, instancePath+path314, 34);
+return refuse(validate65, instancePath+path315, 34);
 }
 }
 }
 else {
-return refuse(validate65, instancePath+path314, 1);
+return refuse(validate65, instancePath+path315, 1);
 }
 }
 var valid0 = _errs8 === errors;
@@ -17038,16 +17054,16 @@ const _errs10 = errors;
 if(true){
 if(isString(data4)){
 if(!pattern45.test(data4)){
-return refuse(validate65, instancePath+path315, 71);
+return refuse(validate65, instancePath+path316, 71);
 }
 else {
 if(isLonger(data4, 4096)){
-return refuse(validate65, instancePath+path315, 34);
+return refuse(validate65, instancePath+path316, 34);
 }
 }
 }
 else {
-return refuse(validate65, instancePath+path315, 1);
+return refuse(validate65, instancePath+path316, 1);
 }
 }
 var valid0 = _errs10 === errors;
@@ -17058,11 +17074,11 @@ const _errs12 = errors;
 if(true){
 if(isString(data5)){
 if(!pattern62.test(data5)){
-return refuse(validate65, instancePath+path173, 87);
+return refuse(validate65, instancePath+path174, 87);
 }
 }
 else {
-return refuse(validate65, instancePath+path173, 1);
+return refuse(validate65, instancePath+path174, 1);
 }
 }
 var valid0 = _errs12 === errors;
@@ -17081,18 +17097,18 @@ const _errs16 = errors;
 if(true){
 if(isString(key1)){
 if(!pattern79.test(key1)){
-vErrors = noted(vErrors, instancePath+path198, 102);
+vErrors = noted(vErrors, instancePath+path199, 102);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path198, 1);
+vErrors = noted(vErrors, instancePath+path199, 1);
 errors++;
 }
 }
 var valid2 = _errs16 === errors;
 if(!valid2){
-vErrors = noted(vErrors, instancePath+path198, 65);
+vErrors = noted(vErrors, instancePath+path199, 65);
 errors++;
 validate65.errors = vErrors;
 return false;
@@ -17106,11 +17122,11 @@ const _errs19 = errors;
 if(true){
 if(isString(data7)){
 if(isLonger(data7, 65536)){
-return refuse(validate65, instancePath+path199 + key2.replace(/[~/]/g, escaped), 27);
+return refuse(validate65, instancePath+path200 + key2.replace(/[~/]/g, escaped), 27);
 }
 }
 else {
-return refuse(validate65, instancePath+path199 + key2.replace(/[~/]/g, escaped), 1);
+return refuse(validate65, instancePath+path200 + key2.replace(/[~/]/g, escaped), 1);
 }
 }
 var valid3 = _errs19 === errors;
@@ -17121,7 +17137,7 @@ break;
 }
 }
 else {
-return refuse(validate65, instancePath+path198, 18);
+return refuse(validate65, instancePath+path199, 18);
 }
 }
 var valid0 = _errs14 === errors;
@@ -17195,10 +17211,10 @@ else {
 if(true){
 let data1 = data.when;
 if(!isString(data1)){
-return refuse(validate66, instancePath+path316, 1);
+return refuse(validate66, instancePath+path317, 1);
 }
 if(!((data1 === "required") || (data1 === "once"))){
-return refuse(validate66, instancePath+path316, 50);
+return refuse(validate66, instancePath+path317, 50);
 }
 if(true){
 if(data.path !== undefined){
@@ -17206,16 +17222,16 @@ let data2 = data.path;
 if(true){
 if(isString(data2)){
 if(!pattern45.test(data2)){
-return refuse(validate66, instancePath+path69, 71);
+return refuse(validate66, instancePath+path70, 71);
 }
 else {
 if(isLonger(data2, 4096)){
-return refuse(validate66, instancePath+path69, 34);
+return refuse(validate66, instancePath+path70, 34);
 }
 }
 }
 else {
-return refuse(validate66, instancePath+path69, 1);
+return refuse(validate66, instancePath+path70, 1);
 }
 }
 }
@@ -17227,11 +17243,11 @@ let data3 = data.command;
 if(true){
 if(isArray(data3)){
 if(data3.length > 256){
-return refuse(validate66, instancePath+path87, 52);
+return refuse(validate66, instancePath+path88, 52);
 }
 else {
 if(data3.length < 1){
-return refuse(validate66, instancePath+path87, 42);
+return refuse(validate66, instancePath+path88, 42);
 }
 else {
 const len0 = data3.length;
@@ -17240,11 +17256,11 @@ let data4 = data3[i0];
 if(true){
 if(isString(data4)){
 if(isLonger(data4, 65536)){
-return refuse(validate66, instancePath+path166 + i0, 27);
+return refuse(validate66, instancePath+path167 + i0, 27);
 }
 }
 else {
-return refuse(validate66, instancePath+path166 + i0, 1);
+return refuse(validate66, instancePath+path167 + i0, 1);
 }
 }
 if(!true){
@@ -17255,7 +17271,7 @@ break;
 }
 }
 else {
-return refuse(validate66, instancePath+path87, 14);
+return refuse(validate66, instancePath+path88, 14);
 }
 }
 }
@@ -17264,16 +17280,16 @@ else {
 if(true){
 let data5 = data.quietWithinMs;
 if(!(isInteger(data5))){
-return refuse(validate66, instancePath+path317, 3);
+return refuse(validate66, instancePath+path318, 3);
 }
 if(true){
 if(isNumber(data5)){
 if(data5 > 86400000 || isNaN(data5)){
-return refuse(validate66, instancePath+path317, 58);
+return refuse(validate66, instancePath+path318, 58);
 }
 else {
 if(data5 < 0 || isNaN(data5)){
-return refuse(validate66, instancePath+path317, 7);
+return refuse(validate66, instancePath+path318, 7);
 }
 }
 }
@@ -17334,7 +17350,7 @@ else {
 }
 if(true){
 if(typeof data.on !== "boolean"){
-return refuse(validate67, instancePath+path312, 28);
+return refuse(validate67, instancePath+path313, 28);
 }
 }
 }
@@ -17374,16 +17390,16 @@ let data0 = data.path;
 if(true){
 if(isString(data0)){
 if(!pattern235.test(data0)){
-return refuse(validate68, instancePath+path69, 176);
+return refuse(validate68, instancePath+path70, 176);
 }
 else {
 if(isLonger(data0, 1024)){
-return refuse(validate68, instancePath+path69, 40);
+return refuse(validate68, instancePath+path70, 40);
 }
 }
 }
 else {
-return refuse(validate68, instancePath+path69, 1);
+return refuse(validate68, instancePath+path70, 1);
 }
 }
 }
@@ -17443,11 +17459,11 @@ let data0 = data.port;
 if(true){
 if(isString(data0)){
 if(!pattern237.test(data0)){
-return refuse(validate69, instancePath+path64, 177);
+return refuse(validate69, instancePath+path65, 177);
 }
 }
 else {
-return refuse(validate69, instancePath+path64, 1);
+return refuse(validate69, instancePath+path65, 1);
 }
 }
 }
@@ -17529,7 +17545,7 @@ if(valid0){
 if(data.enabled !== undefined){
 const _errs4 = errors;
 if(typeof data.enabled !== "boolean"){
-return refuse(validate70, instancePath+path268, 28);
+return refuse(validate70, instancePath+path269, 28);
 }
 var valid0 = _errs4 === errors;
 }
@@ -17572,16 +17588,16 @@ const _errs12 = errors;
 if(true){
 if(isString(data5)){
 if(!pattern75.test(data5)){
-return refuse(validate70, instancePath+path318 + i0, 100);
+return refuse(validate70, instancePath+path319 + i0, 100);
 }
 else {
 if(isLonger(data5, 4200)){
-return refuse(validate70, instancePath+path318 + i0, 69);
+return refuse(validate70, instancePath+path319 + i0, 69);
 }
 }
 }
 else {
-return refuse(validate70, instancePath+path318 + i0, 1);
+return refuse(validate70, instancePath+path319 + i0, 1);
 }
 }
 var valid1 = _errs12 === errors;
@@ -17613,16 +17629,16 @@ const _errs16 = errors;
 if(true){
 if(isString(data7)){
 if(!pattern75.test(data7)){
-return refuse(validate70, instancePath+path319 + i1, 100);
+return refuse(validate70, instancePath+path320 + i1, 100);
 }
 else {
 if(isLonger(data7, 4200)){
-return refuse(validate70, instancePath+path319 + i1, 69);
+return refuse(validate70, instancePath+path320 + i1, 69);
 }
 }
 }
 else {
-return refuse(validate70, instancePath+path319 + i1, 1);
+return refuse(validate70, instancePath+path320 + i1, 1);
 }
 }
 var valid2 = _errs16 === errors;
@@ -17647,11 +17663,11 @@ const _errs18 = errors;
 if(true){
 if(isArray(data8)){
 if(data8.length > 64){
-return refuse(validate70, instancePath+path320, 41);
+return refuse(validate70, instancePath+path321, 41);
 }
 else {
 if(data8.length < 1){
-return refuse(validate70, instancePath+path320, 42);
+return refuse(validate70, instancePath+path321, 42);
 }
 else {
 var valid3 = true;
@@ -17662,16 +17678,16 @@ const _errs20 = errors;
 if(true){
 if(isString(data9)){
 if(isLonger(data9, 4096)){
-return refuse(validate70, instancePath+path321 + i2, 34);
+return refuse(validate70, instancePath+path322 + i2, 34);
 }
 else {
 if(data9.length < 1){
-return refuse(validate70, instancePath+path321 + i2, 21);
+return refuse(validate70, instancePath+path322 + i2, 21);
 }
 }
 }
 else {
-return refuse(validate70, instancePath+path321 + i2, 1);
+return refuse(validate70, instancePath+path322 + i2, 1);
 }
 }
 var valid3 = _errs20 === errors;
@@ -17683,7 +17699,7 @@ break;
 }
 }
 else {
-return refuse(validate70, instancePath+path320, 14);
+return refuse(validate70, instancePath+path321, 14);
 }
 }
 var valid0 = _errs18 === errors;
@@ -17696,10 +17712,10 @@ if(data.restart !== undefined){
 let data10 = data.restart;
 const _errs22 = errors;
 if(!isString(data10)){
-return refuse(validate70, instancePath+path322, 1);
+return refuse(validate70, instancePath+path323, 1);
 }
 if(!((data10 === "now") || (data10 === "later"))){
-return refuse(validate70, instancePath+path322, 50);
+return refuse(validate70, instancePath+path323, 50);
 }
 var valid0 = _errs22 === errors;
 }
@@ -17714,7 +17730,7 @@ const _errs25 = errors;
 let valid4 = false;
 const _errs26 = errors;
 if(typeof data11 !== "boolean"){
-vErrors = noted(vErrors, instancePath+path323, 28);
+vErrors = noted(vErrors, instancePath+path324, 28);
 errors++;
 }
 var _valid0 = _errs26 === errors;
@@ -17724,14 +17740,14 @@ if(true){
 if(isTable(data11)){
 let missing1;
 if((data11.unlessChanged === undefined) && (missing1 = "unlessChanged")){
-vErrors = noted(vErrors, instancePath+path323, lacking(missing1));
+vErrors = noted(vErrors, instancePath+path324, lacking(missing1));
 errors++;
 }
 else {
 const _errs30 = errors;
 for(const key1 in data11){
 if(!(key1 === "unlessChanged")){
-vErrors = noted(vErrors, instancePath+path323, 0);
+vErrors = noted(vErrors, instancePath+path324, 0);
 errors++;
 break;
 }
@@ -17743,7 +17759,7 @@ const _errs31 = errors;
 if(true){
 if(isArray(data12)){
 if(data12.length > 1000){
-vErrors = noted(vErrors, instancePath+path324, 30);
+vErrors = noted(vErrors, instancePath+path325, 30);
 errors++;
 }
 else {
@@ -17755,12 +17771,12 @@ const _errs33 = errors;
 if(true){
 if(isString(data13)){
 if(isLonger(data13, 4096)){
-vErrors = noted(vErrors, instancePath+path325 + i3, 34);
+vErrors = noted(vErrors, instancePath+path326 + i3, 34);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path325 + i3, 1);
+vErrors = noted(vErrors, instancePath+path326 + i3, 1);
 errors++;
 }
 }
@@ -17772,7 +17788,7 @@ break;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path324, 14);
+vErrors = noted(vErrors, instancePath+path325, 14);
 errors++;
 }
 }
@@ -17781,14 +17797,14 @@ errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path323, 18);
+vErrors = noted(vErrors, instancePath+path324, 18);
 errors++;
 }
 }
 var _valid0 = _errs28 === errors;
 valid4 = valid4 || _valid0;
 if(!valid4){
-vErrors = noted(vErrors, instancePath+path323, 10);
+vErrors = noted(vErrors, instancePath+path324, 10);
 errors++;
 validate70.errors = vErrors;
 return false;
@@ -17816,7 +17832,7 @@ const _errs35 = errors;
 if(true){
 if(isArray(data14)){
 if(data14.length > 256){
-return refuse(validate70, instancePath+path200, 52);
+return refuse(validate70, instancePath+path201, 52);
 }
 else {
 var valid7 = true;
@@ -17827,16 +17843,16 @@ const _errs37 = errors;
 if(true){
 if(isString(data15)){
 if(!pattern80.test(data15)){
-return refuse(validate70, instancePath+path201 + i4, 103);
+return refuse(validate70, instancePath+path202 + i4, 103);
 }
 else {
 if(isLonger(data15, 300)){
-return refuse(validate70, instancePath+path201 + i4, 13);
+return refuse(validate70, instancePath+path202 + i4, 13);
 }
 }
 }
 else {
-return refuse(validate70, instancePath+path201 + i4, 1);
+return refuse(validate70, instancePath+path202 + i4, 1);
 }
 }
 var valid7 = _errs37 === errors;
@@ -17847,7 +17863,7 @@ break;
 }
 }
 else {
-return refuse(validate70, instancePath+path200, 14);
+return refuse(validate70, instancePath+path201, 14);
 }
 }
 var valid0 = _errs35 === errors;
@@ -17974,11 +17990,11 @@ const _errs3 = errors;
 let valid1 = false;
 const _errs4 = errors;
 if(!isString(data0)){
-vErrors = noted(vErrors, instancePath+path69, 1);
+vErrors = noted(vErrors, instancePath+path70, 1);
 errors++;
 }
 if("all" !== data0){
-vErrors = noted(vErrors, instancePath+path69, 2);
+vErrors = noted(vErrors, instancePath+path70, 2);
 errors++;
 }
 var _valid0 = _errs4 === errors;
@@ -17987,25 +18003,25 @@ const _errs6 = errors;
 if(true){
 if(isString(data0)){
 if(!pattern45.test(data0)){
-vErrors = noted(vErrors, instancePath+path69, 71);
+vErrors = noted(vErrors, instancePath+path70, 71);
 errors++;
 }
 else {
 if(isLonger(data0, 4096)){
-vErrors = noted(vErrors, instancePath+path69, 34);
+vErrors = noted(vErrors, instancePath+path70, 34);
 errors++;
 }
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path69, 1);
+vErrors = noted(vErrors, instancePath+path70, 1);
 errors++;
 }
 }
 var _valid0 = _errs6 === errors;
 valid1 = valid1 || _valid0;
 if(!valid1){
-vErrors = noted(vErrors, instancePath+path69, 10);
+vErrors = noted(vErrors, instancePath+path70, 10);
 errors++;
 validate72.errors = vErrors;
 return false;
@@ -18029,7 +18045,7 @@ var valid0 = true;
 if(valid0){
 const _errs8 = errors;
 if(typeof data.on !== "boolean"){
-return refuse(validate72, instancePath+path312, 28);
+return refuse(validate72, instancePath+path313, 28);
 }
 var valid0 = _errs8 === errors;
 if(valid0){
@@ -18037,16 +18053,16 @@ if(data.sizeMiB !== undefined){
 let data2 = data.sizeMiB;
 const _errs10 = errors;
 if(!(isInteger(data2))){
-return refuse(validate72, instancePath+path326, 3);
+return refuse(validate72, instancePath+path327, 3);
 }
 if(errors === _errs10){
 if(isNumber(data2)){
 if(data2 > 1048576 || isNaN(data2)){
-return refuse(validate72, instancePath+path326, 178);
+return refuse(validate72, instancePath+path327, 178);
 }
 else {
 if(data2 < 1 || isNaN(data2)){
-return refuse(validate72, instancePath+path326, 5);
+return refuse(validate72, instancePath+path327, 5);
 }
 }
 }
@@ -18061,16 +18077,16 @@ if(data.priority !== undefined){
 let data3 = data.priority;
 const _errs12 = errors;
 if(!(isInteger(data3))){
-return refuse(validate72, instancePath+path220, 3);
+return refuse(validate72, instancePath+path221, 3);
 }
 if(errors === _errs12){
 if(isNumber(data3)){
 if(data3 > 32767 || isNaN(data3)){
-return refuse(validate72, instancePath+path220, 179);
+return refuse(validate72, instancePath+path221, 179);
 }
 else {
 if(data3 < 0 || isNaN(data3)){
-return refuse(validate72, instancePath+path220, 7);
+return refuse(validate72, instancePath+path221, 7);
 }
 }
 }
@@ -18142,21 +18158,21 @@ let data1 = data.value;
 if(true){
 if(isString(data1)){
 if(!pattern246.test(data1)){
-return refuse(validate73, instancePath+path327, 181);
+return refuse(validate73, instancePath+path328, 181);
 }
 else {
 if(isLonger(data1, 4096)){
-return refuse(validate73, instancePath+path327, 34);
+return refuse(validate73, instancePath+path328, 34);
 }
 else {
 if(data1.length < 1){
-return refuse(validate73, instancePath+path327, 21);
+return refuse(validate73, instancePath+path328, 21);
 }
 }
 }
 }
 else {
-return refuse(validate73, instancePath+path327, 1);
+return refuse(validate73, instancePath+path328, 1);
 }
 }
 }
@@ -18229,11 +18245,11 @@ let data1 = data.argv;
 if(true){
 if(isArray(data1)){
 if(data1.length > 256){
-return refuse(validate74, instancePath+path74, 52);
+return refuse(validate74, instancePath+path75, 52);
 }
 else {
 if(data1.length < 1){
-return refuse(validate74, instancePath+path74, 42);
+return refuse(validate74, instancePath+path75, 42);
 }
 else {
 const len0 = data1.length;
@@ -18242,11 +18258,11 @@ let data2 = data1[i0];
 if(true){
 if(isString(data2)){
 if(isLonger(data2, 65536)){
-return refuse(validate74, instancePath+path75 + i0, 27);
+return refuse(validate74, instancePath+path76 + i0, 27);
 }
 }
 else {
-return refuse(validate74, instancePath+path75 + i0, 1);
+return refuse(validate74, instancePath+path76 + i0, 1);
 }
 }
 if(!true){
@@ -18257,7 +18273,7 @@ break;
 }
 }
 else {
-return refuse(validate74, instancePath+path74, 14);
+return refuse(validate74, instancePath+path75, 14);
 }
 }
 }
@@ -18269,21 +18285,21 @@ let data3 = data.calendar;
 if(true){
 if(isString(data3)){
 if(!pattern248.test(data3)){
-return refuse(validate74, instancePath+path328, 183);
+return refuse(validate74, instancePath+path329, 183);
 }
 else {
 if(isLonger(data3, 200)){
-return refuse(validate74, instancePath+path328, 25);
+return refuse(validate74, instancePath+path329, 25);
 }
 else {
 if(data3.length < 1){
-return refuse(validate74, instancePath+path328, 21);
+return refuse(validate74, instancePath+path329, 21);
 }
 }
 }
 }
 else {
-return refuse(validate74, instancePath+path328, 1);
+return refuse(validate74, instancePath+path329, 1);
 }
 }
 }
@@ -18316,11 +18332,11 @@ let data6 = data.user;
 if(true){
 if(isString(data6)){
 if(!pattern62.test(data6)){
-return refuse(validate74, instancePath+path173, 87);
+return refuse(validate74, instancePath+path174, 87);
 }
 }
 else {
-return refuse(validate74, instancePath+path173, 1);
+return refuse(validate74, instancePath+path174, 1);
 }
 }
 }
@@ -18332,16 +18348,16 @@ let data7 = data.directory;
 if(true){
 if(isString(data7)){
 if(!pattern45.test(data7)){
-return refuse(validate74, instancePath+path197, 71);
+return refuse(validate74, instancePath+path198, 71);
 }
 else {
 if(isLonger(data7, 4096)){
-return refuse(validate74, instancePath+path197, 34);
+return refuse(validate74, instancePath+path198, 34);
 }
 }
 }
 else {
-return refuse(validate74, instancePath+path197, 1);
+return refuse(validate74, instancePath+path198, 1);
 }
 }
 }
@@ -18353,45 +18369,12 @@ let data8 = data.environmentFile;
 if(true){
 if(isString(data8)){
 if(!pattern45.test(data8)){
-return refuse(validate74, instancePath+path329, 71);
+return refuse(validate74, instancePath+path330, 71);
 }
 else {
 if(isLonger(data8, 4096)){
-return refuse(validate74, instancePath+path329, 34);
+return refuse(validate74, instancePath+path330, 34);
 }
-}
-}
-else {
-return refuse(validate74, instancePath+path329, 1);
-}
-}
-}
-else {
-}
-if(true){
-let data9 = data.timeoutMs;
-if(!(isInteger(data9))){
-return refuse(validate74, instancePath+path65, 3);
-}
-if(true){
-if(isNumber(data9)){
-if(data9 > 2678400000 || isNaN(data9)){
-return refuse(validate74, instancePath+path65, 184);
-}
-else {
-if(data9 < 1000 || isNaN(data9)){
-return refuse(validate74, instancePath+path65, 16);
-}
-}
-}
-}
-if(true){
-if(data.mutex !== undefined){
-let data10 = data.mutex;
-if(true){
-if(isString(data10)){
-if(!pattern247.test(data10)){
-return refuse(validate74, instancePath+path330, 182);
 }
 }
 else {
@@ -18402,18 +18385,51 @@ return refuse(validate74, instancePath+path330, 1);
 else {
 }
 if(true){
+let data9 = data.timeoutMs;
+if(!(isInteger(data9))){
+return refuse(validate74, instancePath+path66, 3);
+}
+if(true){
+if(isNumber(data9)){
+if(data9 > 2678400000 || isNaN(data9)){
+return refuse(validate74, instancePath+path66, 184);
+}
+else {
+if(data9 < 1000 || isNaN(data9)){
+return refuse(validate74, instancePath+path66, 16);
+}
+}
+}
+}
+if(true){
+if(data.mutex !== undefined){
+let data10 = data.mutex;
+if(true){
+if(isString(data10)){
+if(!pattern247.test(data10)){
+return refuse(validate74, instancePath+path331, 182);
+}
+}
+else {
+return refuse(validate74, instancePath+path331, 1);
+}
+}
+}
+else {
+}
+if(true){
 let data11 = data.mutexWaitMs;
 if(!(isInteger(data11))){
-return refuse(validate74, instancePath+path331, 3);
+return refuse(validate74, instancePath+path332, 3);
 }
 if(true){
 if(isNumber(data11)){
 if(data11 > 2678400000 || isNaN(data11)){
-return refuse(validate74, instancePath+path331, 184);
+return refuse(validate74, instancePath+path332, 184);
 }
 else {
 if(data11 < 0 || isNaN(data11)){
-return refuse(validate74, instancePath+path331, 7);
+return refuse(validate74, instancePath+path332, 7);
 }
 }
 }
@@ -18465,16 +18481,16 @@ let data0 = data.zone;
 if(true){
 if(isString(data0)){
 if(!pattern253.test(data0)){
-return refuse(validate75, instancePath+path332, 185);
+return refuse(validate75, instancePath+path333, 185);
 }
 else {
 if(isLonger(data0, 100)){
-return refuse(validate75, instancePath+path332, 73);
+return refuse(validate75, instancePath+path333, 73);
 }
 }
 }
 else {
-return refuse(validate75, instancePath+path332, 1);
+return refuse(validate75, instancePath+path333, 1);
 }
 }
 }
@@ -18537,16 +18553,16 @@ let data1 = data.dropIn;
 if(true){
 if(isString(data1)){
 if(!pattern255.test(data1)){
-return refuse(validate76, instancePath+path333, 187);
+return refuse(validate76, instancePath+path334, 187);
 }
 else {
 if(isLonger(data1, 200)){
-return refuse(validate76, instancePath+path333, 25);
+return refuse(validate76, instancePath+path334, 25);
 }
 }
 }
 else {
-return refuse(validate76, instancePath+path333, 1);
+return refuse(validate76, instancePath+path334, 1);
 }
 }
 }
@@ -18607,16 +18623,16 @@ let data0 = data.finding;
 if(true){
 if(isString(data0)){
 if(!pattern256.test(data0)){
-return refuse(validate77, instancePath+path334, 188);
+return refuse(validate77, instancePath+path335, 188);
 }
 else {
 if(isLonger(data0, 4096)){
-return refuse(validate77, instancePath+path334, 34);
+return refuse(validate77, instancePath+path335, 34);
 }
 }
 }
 else {
-return refuse(validate77, instancePath+path334, 1);
+return refuse(validate77, instancePath+path335, 1);
 }
 }
 }
@@ -18628,16 +18644,16 @@ let data1 = data.reason;
 if(true){
 if(isString(data1)){
 if(isLonger(data1, 1000)){
-return refuse(validate77, instancePath+path335, 115);
+return refuse(validate77, instancePath+path336, 115);
 }
 else {
 if(data1.length < 1){
-return refuse(validate77, instancePath+path335, 21);
+return refuse(validate77, instancePath+path336, 21);
 }
 }
 }
 else {
-return refuse(validate77, instancePath+path335, 1);
+return refuse(validate77, instancePath+path336, 1);
 }
 }
 }
@@ -18703,16 +18719,16 @@ if(true){
 if(data.uid !== undefined){
 let data1 = data.uid;
 if(!(isInteger(data1))){
-return refuse(validate78, instancePath+path336, 3);
+return refuse(validate78, instancePath+path337, 3);
 }
 if(true){
 if(isNumber(data1)){
 if(data1 > 4294967294 || isNaN(data1)){
-return refuse(validate78, instancePath+path336, 143);
+return refuse(validate78, instancePath+path337, 143);
 }
 else {
 if(data1 < 0 || isNaN(data1)){
-return refuse(validate78, instancePath+path336, 7);
+return refuse(validate78, instancePath+path337, 7);
 }
 }
 }
@@ -18726,16 +18742,16 @@ let data2 = data.group;
 if(true){
 if(isString(data2)){
 if(!pattern147.test(data2)){
-return refuse(validate78, instancePath+path76, 141);
+return refuse(validate78, instancePath+path77, 141);
 }
 else {
 if(isLonger(data2, 32)){
-return refuse(validate78, instancePath+path76, 142);
+return refuse(validate78, instancePath+path77, 142);
 }
 }
 }
 else {
-return refuse(validate78, instancePath+path76, 1);
+return refuse(validate78, instancePath+path77, 1);
 }
 }
 }
@@ -18747,7 +18763,7 @@ let data3 = data.groups;
 if(true){
 if(isArray(data3)){
 if(data3.length > 100){
-return refuse(validate78, instancePath+path337, 37);
+return refuse(validate78, instancePath+path338, 37);
 }
 else {
 const len0 = data3.length;
@@ -18756,16 +18772,16 @@ let data4 = data3[i0];
 if(true){
 if(isString(data4)){
 if(!pattern147.test(data4)){
-return refuse(validate78, instancePath+path338 + i0, 141);
+return refuse(validate78, instancePath+path339 + i0, 141);
 }
 else {
 if(isLonger(data4, 32)){
-return refuse(validate78, instancePath+path338 + i0, 142);
+return refuse(validate78, instancePath+path339 + i0, 142);
 }
 }
 }
 else {
-return refuse(validate78, instancePath+path338 + i0, 1);
+return refuse(validate78, instancePath+path339 + i0, 1);
 }
 }
 if(!true){
@@ -18775,7 +18791,7 @@ break;
 }
 }
 else {
-return refuse(validate78, instancePath+path337, 14);
+return refuse(validate78, instancePath+path338, 14);
 }
 }
 }
@@ -18795,11 +18811,11 @@ let data6 = data.password;
 if(true){
 if(isString(data6)){
 if(isLonger(data6, 2000)){
-return refuse(validate78, instancePath+path73, 189);
+return refuse(validate78, instancePath+path74, 189);
 }
 }
 else {
-return refuse(validate78, instancePath+path73, 1);
+return refuse(validate78, instancePath+path74, 1);
 }
 }
 }
@@ -18819,21 +18835,21 @@ let data8 = data.comment;
 if(true){
 if(isString(data8)){
 if(!pattern260.test(data8)){
-return refuse(validate78, instancePath+path240, 190);
+return refuse(validate78, instancePath+path241, 190);
 }
 else {
 if(isLonger(data8, 200)){
-return refuse(validate78, instancePath+path240, 25);
+return refuse(validate78, instancePath+path241, 25);
 }
 else {
 if(data8.length < 1){
-return refuse(validate78, instancePath+path240, 21);
+return refuse(validate78, instancePath+path241, 21);
 }
 }
 }
 }
 else {
-return refuse(validate78, instancePath+path240, 1);
+return refuse(validate78, instancePath+path241, 1);
 }
 }
 }
@@ -18845,31 +18861,10 @@ let data9 = data.home;
 if(true){
 if(isString(data9)){
 if(!pattern45.test(data9)){
-return refuse(validate78, instancePath+path339, 71);
-}
-else {
-if(isLonger(data9, 4096)){
-return refuse(validate78, instancePath+path339, 34);
-}
-}
-}
-else {
-return refuse(validate78, instancePath+path339, 1);
-}
-}
-}
-else {
-}
-if(true){
-if(data.shell !== undefined){
-let data10 = data.shell;
-if(true){
-if(isString(data10)){
-if(!pattern45.test(data10)){
 return refuse(validate78, instancePath+path340, 71);
 }
 else {
-if(isLonger(data10, 4096)){
+if(isLonger(data9, 4096)){
 return refuse(validate78, instancePath+path340, 34);
 }
 }
@@ -18882,8 +18877,29 @@ return refuse(validate78, instancePath+path340, 1);
 else {
 }
 if(true){
+if(data.shell !== undefined){
+let data10 = data.shell;
+if(true){
+if(isString(data10)){
+if(!pattern45.test(data10)){
+return refuse(validate78, instancePath+path341, 71);
+}
+else {
+if(isLonger(data10, 4096)){
+return refuse(validate78, instancePath+path341, 34);
+}
+}
+}
+else {
+return refuse(validate78, instancePath+path341, 1);
+}
+}
+}
+else {
+}
+if(true){
 if(typeof data.system !== "boolean"){
-return refuse(validate78, instancePath+path261, 28);
+return refuse(validate78, instancePath+path262, 28);
 }
 if(true){
 if(data.createHome !== undefined){
@@ -18973,16 +18989,16 @@ if(true){
 if(data.port !== undefined){
 let data1 = data.port;
 if(!(isInteger(data1))){
-return refuse(validate79, instancePath+path64, 3);
+return refuse(validate79, instancePath+path65, 3);
 }
 if(true){
 if(isNumber(data1)){
 if(data1 > 65535 || isNaN(data1)){
-return refuse(validate79, instancePath+path64, 44);
+return refuse(validate79, instancePath+path65, 44);
 }
 else {
 if(data1 < 1 || isNaN(data1)){
-return refuse(validate79, instancePath+path64, 5);
+return refuse(validate79, instancePath+path65, 5);
 }
 }
 }
@@ -19008,16 +19024,16 @@ let data3 = data.url;
 if(true){
 if(isString(data3)){
 if(!pattern264.test(data3)){
-return refuse(validate79, instancePath+path66, 192);
+return refuse(validate79, instancePath+path67, 192);
 }
 else {
 if(isLonger(data3, 2048)){
-return refuse(validate79, instancePath+path66, 48);
+return refuse(validate79, instancePath+path67, 48);
 }
 }
 }
 else {
-return refuse(validate79, instancePath+path66, 1);
+return refuse(validate79, instancePath+path67, 1);
 }
 }
 }
@@ -19028,27 +19044,27 @@ let data4 = data.status;
 if(true){
 if(isArray(data4)){
 if(data4.length > 20){
-return refuse(validate79, instancePath+path341, 75);
+return refuse(validate79, instancePath+path342, 75);
 }
 else {
 if(data4.length < 1){
-return refuse(validate79, instancePath+path341, 42);
+return refuse(validate79, instancePath+path342, 42);
 }
 else {
 const len0 = data4.length;
 for(let i0=0; i0<len0; i0++){
 let data5 = data4[i0];
 if(!(isInteger(data5))){
-return refuse(validate79, instancePath+path342 + i0, 3);
+return refuse(validate79, instancePath+path343 + i0, 3);
 }
 if(true){
 if(isNumber(data5)){
 if(data5 > 599 || isNaN(data5)){
-return refuse(validate79, instancePath+path342 + i0, 193);
+return refuse(validate79, instancePath+path343 + i0, 193);
 }
 else {
 if(data5 < 100 || isNaN(data5)){
-return refuse(validate79, instancePath+path342 + i0, 46);
+return refuse(validate79, instancePath+path343 + i0, 46);
 }
 }
 }
@@ -19061,7 +19077,7 @@ break;
 }
 }
 else {
-return refuse(validate79, instancePath+path341, 14);
+return refuse(validate79, instancePath+path342, 14);
 }
 }
 if(true){
@@ -19070,11 +19086,11 @@ let data6 = data.command;
 if(true){
 if(isArray(data6)){
 if(data6.length > 256){
-return refuse(validate79, instancePath+path87, 52);
+return refuse(validate79, instancePath+path88, 52);
 }
 else {
 if(data6.length < 1){
-return refuse(validate79, instancePath+path87, 42);
+return refuse(validate79, instancePath+path88, 42);
 }
 else {
 const len1 = data6.length;
@@ -19083,11 +19099,11 @@ let data7 = data6[i1];
 if(true){
 if(isString(data7)){
 if(isLonger(data7, 65536)){
-return refuse(validate79, instancePath+path166 + i1, 27);
+return refuse(validate79, instancePath+path167 + i1, 27);
 }
 }
 else {
-return refuse(validate79, instancePath+path166 + i1, 1);
+return refuse(validate79, instancePath+path167 + i1, 1);
 }
 }
 if(!true){
@@ -19098,7 +19114,7 @@ break;
 }
 }
 else {
-return refuse(validate79, instancePath+path87, 14);
+return refuse(validate79, instancePath+path88, 14);
 }
 }
 }
@@ -19110,16 +19126,16 @@ let data8 = data.path;
 if(true){
 if(isString(data8)){
 if(!pattern45.test(data8)){
-return refuse(validate79, instancePath+path69, 71);
+return refuse(validate79, instancePath+path70, 71);
 }
 else {
 if(isLonger(data8, 4096)){
-return refuse(validate79, instancePath+path69, 34);
+return refuse(validate79, instancePath+path70, 34);
 }
 }
 }
 else {
-return refuse(validate79, instancePath+path69, 1);
+return refuse(validate79, instancePath+path70, 1);
 }
 }
 }
@@ -19128,16 +19144,16 @@ else {
 if(true){
 let data9 = data.timeoutMs;
 if(!(isInteger(data9))){
-return refuse(validate79, instancePath+path65, 3);
+return refuse(validate79, instancePath+path66, 3);
 }
 if(true){
 if(isNumber(data9)){
 if(data9 > 86400000 || isNaN(data9)){
-return refuse(validate79, instancePath+path65, 58);
+return refuse(validate79, instancePath+path66, 58);
 }
 else {
 if(data9 < 1000 || isNaN(data9)){
-return refuse(validate79, instancePath+path65, 16);
+return refuse(validate79, instancePath+path66, 16);
 }
 }
 }
@@ -19145,16 +19161,16 @@ return refuse(validate79, instancePath+path65, 16);
 if(true){
 let data10 = data.everyMs;
 if(!(isInteger(data10))){
-return refuse(validate79, instancePath+path343, 3);
+return refuse(validate79, instancePath+path344, 3);
 }
 if(true){
 if(isNumber(data10)){
 if(data10 > 600000 || isNaN(data10)){
-return refuse(validate79, instancePath+path343, 15);
+return refuse(validate79, instancePath+path344, 15);
 }
 else {
 if(data10 < 100 || isNaN(data10)){
-return refuse(validate79, instancePath+path343, 46);
+return refuse(validate79, instancePath+path344, 46);
 }
 }
 }
@@ -19461,290 +19477,291 @@ const path56 = "/checks";
 const path57 = "/checks/mayStop";
 const path58 = "/checks/mayStop/";
 const path59 = "/checks/noUndo";
-const path60 = "/due";
-const path61 = "/asks";
-const path62 = "/asks/";
-const path63 = "/ask";
-const path64 = "/port";
-const path65 = "/timeoutMs";
-const path66 = "/url";
-const path67 = "/headers";
-const path68 = "/headers/Host";
-const path69 = "/path";
-const path70 = "/as";
-const path71 = "/words";
-const path72 = "/words/";
-const path73 = "/password";
-const path74 = "/argv";
-const path75 = "/argv/";
-const path76 = "/group";
-const path77 = "/reads";
-const path78 = "/ports";
-const path79 = "/ports/";
-const path80 = "/transport";
-const path81 = "/forMs";
-const path82 = "/unit";
-const path83 = "/lines";
-const path84 = "/withinMs";
-const path85 = "/units";
-const path86 = "/units/";
-const path87 = "/command";
-const path88 = "/tty";
-const path89 = "/interactive";
-const path90 = "/interactive/columns";
-const path91 = "/interactive/rows";
-const path92 = "/window";
-const path93 = "/stream";
-const path94 = "/bytes";
-const path95 = "/at";
-const path96 = "/last";
-const path97 = "/size";
-const path98 = "/size/columns";
-const path99 = "/size/rows";
-const path100 = "/worker";
-const path101 = "/start";
-const path102 = "/of";
-const path103 = "/certificate";
-const path104 = "/admitted";
-const path105 = "/signature";
-const path106 = "/schema";
-const path107 = "/formerly";
-const path108 = "/formerly/";
-const path109 = "/undo";
-const path110 = "/resources";
-const path111 = "/resources/";
-const path112 = "/kind";
-const path113 = "/key";
-const path114 = "/params";
-const path115 = "/remove";
-const path116 = "/parallel";
-const path117 = "/onlyIf";
-const path118 = "/onlyIf/";
-const path119 = "/guardWrites";
-const path120 = "/pack";
-const path121 = "/paths";
-const path122 = "/paths/files";
-const path123 = "/paths/files/";
-const path124 = "/paths/trees";
-const path125 = "/paths/trees/";
-const path126 = "/paths/edits";
-const path127 = "/paths/edits/";
-const path128 = "/paths/data";
-const path129 = "/paths/data/";
-const path130 = "/paths/needs";
-const path131 = "/paths/needs/";
-const path132 = "/paths/clears";
-const path133 = "/paths/clears/";
-const path134 = "/source";
-const path135 = "/source/file";
-const path136 = "/source/line";
-const path137 = "/source/column";
-const path138 = "/elsewhere";
-const path139 = "/elsewhere/";
-const path140 = "/prepares";
-const path141 = "/secrets";
-const path142 = "/secrets/";
-const path143 = "/uris";
-const path144 = "/uris/";
-const path145 = "/suites";
-const path146 = "/suites/";
-const path147 = "/components";
-const path148 = "/components/";
-const path149 = "/types";
-const path150 = "/types/";
-const path151 = "/architectures";
-const path152 = "/architectures/";
-const path153 = "/keyFile";
-const path154 = "/trusted";
-const path155 = "/sha256";
-const path156 = "/headers/";
-const path157 = "/format";
-const path158 = "/mode";
-const path159 = "/strip";
-const path160 = "/keep";
-const path161 = "/previous";
-const path162 = "/previous/";
-const path163 = "/owner";
-const path164 = "/maxBytes";
-const path165 = "/maxEntries";
-const path166 = "/command/";
-const path167 = "/fact";
-const path168 = "/equals";
-const path169 = "/atLeast";
-const path170 = "/contains";
-const path171 = "/warning";
-const path172 = "/hint";
-const path173 = "/user";
-const path174 = "/options";
-const path175 = "/exclusive/except";
-const path176 = "/exclusive/except/";
-const path177 = "/keyPath";
-const path178 = "/pair";
-const path179 = "/pair/certificate";
-const path180 = "/pair/key";
-const path181 = "/authority";
-const path182 = "/authority/certificate";
-const path183 = "/authority/key";
-const path184 = "/from";
-const path185 = "/names";
-const path186 = "/names/";
-const path187 = "/usages";
-const path188 = "/usages/";
-const path189 = "/keyType";
-const path190 = "/days";
-const path191 = "/renewDays";
-const path192 = "/keyMode";
-const path193 = "/unless";
-const path194 = "/unless/";
-const path195 = "/runOn/";
-const path196 = "/creates";
-const path197 = "/directory";
-const path198 = "/environment";
-const path199 = "/environment/";
-const path200 = "/mayStop";
-const path201 = "/mayStop/";
-const path202 = "/onInterrupted";
-const path203 = "/image";
-const path204 = "/archive";
-const path205 = "/archive/sha256";
-const path206 = "/archive/id";
-const path207 = "/engine";
-const path208 = "/volumes";
-const path209 = "/volumes/";
-const path210 = "/network";
-const path211 = "/options/";
-const path212 = "/after";
-const path213 = "/after/";
-const path214 = "/stopSeconds";
-const path215 = "/schedule";
-const path216 = "/urls";
-const path217 = "/urls/";
-const path218 = "/metalink";
-const path219 = "/mirrorlist";
-const path220 = "/priority";
-const path221 = "/values";
-const path222 = "/values/";
-const path223 = "/ttl";
-const path224 = "/server";
-const path225 = "/except";
-const path226 = "/except/";
-const path227 = "/encoding";
-const path228 = "/seed";
-const path229 = "/keys";
-const path230 = "/keys/";
-const path231 = "/absentKeys";
-const path232 = "/absentKeys/";
-const path233 = "/lines/";
-const path234 = "/line";
-const path235 = "/match";
-const path236 = "/before";
-const path237 = "/blocks";
-const path238 = "/blocks/";
-const path239 = "/marks";
-const path240 = "/comment";
-const path241 = "/validate";
-const path242 = "/validate/";
-const path243 = "/device";
-const path244 = "/label";
-const path245 = "/ingress";
-const path246 = "/ingress/";
-const path247 = "/protocol";
-const path248 = "/peers";
-const path249 = "/peers/";
-const path250 = "/action";
-const path251 = "/egress";
-const path252 = "/egress/";
-const path253 = "/ingressPolicy";
-const path254 = "/publishedPorts";
-const path255 = "/egressPolicy";
-const path256 = "/undoAfterMs";
-const path257 = "/repository";
-const path258 = "/ref";
-const path259 = "/depth";
-const path260 = "/gid";
-const path261 = "/system";
-const path262 = "/apply";
-const path263 = "/apply/";
-const path264 = "/address";
-const path265 = "/address/";
-const path266 = "/aliases";
-const path267 = "/aliases/";
-const path268 = "/enabled";
-const path269 = "/defrag";
-const path270 = "/domain";
-const path271 = "/soft";
-const path272 = "/soft/";
-const path273 = "/hard";
-const path274 = "/hard/";
-const path275 = "/target";
-const path276 = "/expected";
-const path277 = "/expected/";
-const path278 = "/waitingFor";
-const path279 = "/charset";
-const path280 = "/paths/";
-const path281 = "/every";
-const path282 = "/create";
-const path283 = "/create/mode";
-const path284 = "/create/owner";
-const path285 = "/create/group";
-const path286 = "/runAs";
-const path287 = "/runAs/user";
-const path288 = "/runAs/group";
-const path289 = "/afterwards";
-const path290 = "/afterwards/";
-const path291 = "/characterSet";
-const path292 = "/collation";
-const path293 = "/server/host";
-const path294 = "/server/port";
-const path295 = "/server/optionFile";
-const path296 = "/database";
-const path297 = "/table";
-const path298 = "/privileges";
-const path299 = "/privileges/";
-const path300 = "/socket";
-const path301 = "/replaces";
-const path302 = "/replaces/";
-const path303 = "/only";
-const path304 = "/packages/";
-const path305 = "/locale";
-const path306 = "/server/user";
-const path307 = "/server/passwordFile";
-const path308 = "/server/sslMode";
-const path309 = "/server/authority";
-const path310 = "/server/service";
-const path311 = "/privilege";
-const path312 = "/on";
-const path313 = "/role";
-const path314 = "/requirements";
-const path315 = "/python";
-const path316 = "/when";
-const path317 = "/quietWithinMs";
-const path318 = "/restartOn/";
-const path319 = "/reloadOn/";
-const path320 = "/reloadCommand";
-const path321 = "/reloadCommand/";
-const path322 = "/restart";
-const path323 = "/undoFailedRestart";
-const path324 = "/undoFailedRestart/unlessChanged";
-const path325 = "/undoFailedRestart/unlessChanged/";
-const path326 = "/sizeMiB";
-const path327 = "/value";
-const path328 = "/calendar";
-const path329 = "/environmentFile";
-const path330 = "/mutex";
-const path331 = "/mutexWaitMs";
-const path332 = "/zone";
-const path333 = "/dropIn";
-const path334 = "/finding";
-const path335 = "/reason";
-const path336 = "/uid";
-const path337 = "/groups";
-const path338 = "/groups/";
-const path339 = "/home";
-const path340 = "/shell";
-const path341 = "/status";
-const path342 = "/status/";
-const path343 = "/everyMs";
+const path60 = "/mayDisconnect";
+const path61 = "/due";
+const path62 = "/asks";
+const path63 = "/asks/";
+const path64 = "/ask";
+const path65 = "/port";
+const path66 = "/timeoutMs";
+const path67 = "/url";
+const path68 = "/headers";
+const path69 = "/headers/Host";
+const path70 = "/path";
+const path71 = "/as";
+const path72 = "/words";
+const path73 = "/words/";
+const path74 = "/password";
+const path75 = "/argv";
+const path76 = "/argv/";
+const path77 = "/group";
+const path78 = "/reads";
+const path79 = "/ports";
+const path80 = "/ports/";
+const path81 = "/transport";
+const path82 = "/forMs";
+const path83 = "/unit";
+const path84 = "/lines";
+const path85 = "/withinMs";
+const path86 = "/units";
+const path87 = "/units/";
+const path88 = "/command";
+const path89 = "/tty";
+const path90 = "/interactive";
+const path91 = "/interactive/columns";
+const path92 = "/interactive/rows";
+const path93 = "/window";
+const path94 = "/stream";
+const path95 = "/bytes";
+const path96 = "/at";
+const path97 = "/last";
+const path98 = "/size";
+const path99 = "/size/columns";
+const path100 = "/size/rows";
+const path101 = "/worker";
+const path102 = "/start";
+const path103 = "/of";
+const path104 = "/certificate";
+const path105 = "/admitted";
+const path106 = "/signature";
+const path107 = "/schema";
+const path108 = "/formerly";
+const path109 = "/formerly/";
+const path110 = "/undo";
+const path111 = "/resources";
+const path112 = "/resources/";
+const path113 = "/kind";
+const path114 = "/key";
+const path115 = "/params";
+const path116 = "/remove";
+const path117 = "/parallel";
+const path118 = "/onlyIf";
+const path119 = "/onlyIf/";
+const path120 = "/guardWrites";
+const path121 = "/pack";
+const path122 = "/paths";
+const path123 = "/paths/files";
+const path124 = "/paths/files/";
+const path125 = "/paths/trees";
+const path126 = "/paths/trees/";
+const path127 = "/paths/edits";
+const path128 = "/paths/edits/";
+const path129 = "/paths/data";
+const path130 = "/paths/data/";
+const path131 = "/paths/needs";
+const path132 = "/paths/needs/";
+const path133 = "/paths/clears";
+const path134 = "/paths/clears/";
+const path135 = "/source";
+const path136 = "/source/file";
+const path137 = "/source/line";
+const path138 = "/source/column";
+const path139 = "/elsewhere";
+const path140 = "/elsewhere/";
+const path141 = "/prepares";
+const path142 = "/secrets";
+const path143 = "/secrets/";
+const path144 = "/uris";
+const path145 = "/uris/";
+const path146 = "/suites";
+const path147 = "/suites/";
+const path148 = "/components";
+const path149 = "/components/";
+const path150 = "/types";
+const path151 = "/types/";
+const path152 = "/architectures";
+const path153 = "/architectures/";
+const path154 = "/keyFile";
+const path155 = "/trusted";
+const path156 = "/sha256";
+const path157 = "/headers/";
+const path158 = "/format";
+const path159 = "/mode";
+const path160 = "/strip";
+const path161 = "/keep";
+const path162 = "/previous";
+const path163 = "/previous/";
+const path164 = "/owner";
+const path165 = "/maxBytes";
+const path166 = "/maxEntries";
+const path167 = "/command/";
+const path168 = "/fact";
+const path169 = "/equals";
+const path170 = "/atLeast";
+const path171 = "/contains";
+const path172 = "/warning";
+const path173 = "/hint";
+const path174 = "/user";
+const path175 = "/options";
+const path176 = "/exclusive/except";
+const path177 = "/exclusive/except/";
+const path178 = "/keyPath";
+const path179 = "/pair";
+const path180 = "/pair/certificate";
+const path181 = "/pair/key";
+const path182 = "/authority";
+const path183 = "/authority/certificate";
+const path184 = "/authority/key";
+const path185 = "/from";
+const path186 = "/names";
+const path187 = "/names/";
+const path188 = "/usages";
+const path189 = "/usages/";
+const path190 = "/keyType";
+const path191 = "/days";
+const path192 = "/renewDays";
+const path193 = "/keyMode";
+const path194 = "/unless";
+const path195 = "/unless/";
+const path196 = "/runOn/";
+const path197 = "/creates";
+const path198 = "/directory";
+const path199 = "/environment";
+const path200 = "/environment/";
+const path201 = "/mayStop";
+const path202 = "/mayStop/";
+const path203 = "/onInterrupted";
+const path204 = "/image";
+const path205 = "/archive";
+const path206 = "/archive/sha256";
+const path207 = "/archive/id";
+const path208 = "/engine";
+const path209 = "/volumes";
+const path210 = "/volumes/";
+const path211 = "/network";
+const path212 = "/options/";
+const path213 = "/after";
+const path214 = "/after/";
+const path215 = "/stopSeconds";
+const path216 = "/schedule";
+const path217 = "/urls";
+const path218 = "/urls/";
+const path219 = "/metalink";
+const path220 = "/mirrorlist";
+const path221 = "/priority";
+const path222 = "/values";
+const path223 = "/values/";
+const path224 = "/ttl";
+const path225 = "/server";
+const path226 = "/except";
+const path227 = "/except/";
+const path228 = "/encoding";
+const path229 = "/seed";
+const path230 = "/keys";
+const path231 = "/keys/";
+const path232 = "/absentKeys";
+const path233 = "/absentKeys/";
+const path234 = "/lines/";
+const path235 = "/line";
+const path236 = "/match";
+const path237 = "/before";
+const path238 = "/blocks";
+const path239 = "/blocks/";
+const path240 = "/marks";
+const path241 = "/comment";
+const path242 = "/validate";
+const path243 = "/validate/";
+const path244 = "/device";
+const path245 = "/label";
+const path246 = "/ingress";
+const path247 = "/ingress/";
+const path248 = "/protocol";
+const path249 = "/peers";
+const path250 = "/peers/";
+const path251 = "/action";
+const path252 = "/egress";
+const path253 = "/egress/";
+const path254 = "/ingressPolicy";
+const path255 = "/publishedPorts";
+const path256 = "/egressPolicy";
+const path257 = "/undoAfterMs";
+const path258 = "/repository";
+const path259 = "/ref";
+const path260 = "/depth";
+const path261 = "/gid";
+const path262 = "/system";
+const path263 = "/apply";
+const path264 = "/apply/";
+const path265 = "/address";
+const path266 = "/address/";
+const path267 = "/aliases";
+const path268 = "/aliases/";
+const path269 = "/enabled";
+const path270 = "/defrag";
+const path271 = "/domain";
+const path272 = "/soft";
+const path273 = "/soft/";
+const path274 = "/hard";
+const path275 = "/hard/";
+const path276 = "/target";
+const path277 = "/expected";
+const path278 = "/expected/";
+const path279 = "/waitingFor";
+const path280 = "/charset";
+const path281 = "/paths/";
+const path282 = "/every";
+const path283 = "/create";
+const path284 = "/create/mode";
+const path285 = "/create/owner";
+const path286 = "/create/group";
+const path287 = "/runAs";
+const path288 = "/runAs/user";
+const path289 = "/runAs/group";
+const path290 = "/afterwards";
+const path291 = "/afterwards/";
+const path292 = "/characterSet";
+const path293 = "/collation";
+const path294 = "/server/host";
+const path295 = "/server/port";
+const path296 = "/server/optionFile";
+const path297 = "/database";
+const path298 = "/table";
+const path299 = "/privileges";
+const path300 = "/privileges/";
+const path301 = "/socket";
+const path302 = "/replaces";
+const path303 = "/replaces/";
+const path304 = "/only";
+const path305 = "/packages/";
+const path306 = "/locale";
+const path307 = "/server/user";
+const path308 = "/server/passwordFile";
+const path309 = "/server/sslMode";
+const path310 = "/server/authority";
+const path311 = "/server/service";
+const path312 = "/privilege";
+const path313 = "/on";
+const path314 = "/role";
+const path315 = "/requirements";
+const path316 = "/python";
+const path317 = "/when";
+const path318 = "/quietWithinMs";
+const path319 = "/restartOn/";
+const path320 = "/reloadOn/";
+const path321 = "/reloadCommand";
+const path322 = "/reloadCommand/";
+const path323 = "/restart";
+const path324 = "/undoFailedRestart";
+const path325 = "/undoFailedRestart/unlessChanged";
+const path326 = "/undoFailedRestart/unlessChanged/";
+const path327 = "/sizeMiB";
+const path328 = "/value";
+const path329 = "/calendar";
+const path330 = "/environmentFile";
+const path331 = "/mutex";
+const path332 = "/mutexWaitMs";
+const path333 = "/zone";
+const path334 = "/dropIn";
+const path335 = "/finding";
+const path336 = "/reason";
+const path337 = "/uid";
+const path338 = "/groups";
+const path339 = "/groups/";
+const path340 = "/home";
+const path341 = "/shell";
+const path342 = "/status";
+const path343 = "/status/";
+const path344 = "/everyMs";
 
 export const messageTypes = ["welcome","acknowledge","catalog","plan","apply","cancel","question","command","outputRead","type","resize","hangUp","exchange","gather","outputHeld","certificate","packs","addresses","restart","goAway"];
 export const params = { absent: params_absent, alternatives: params_alternatives, aptRepository: params_aptRepository, artifact: params_artifact, assert: params_assert, authorizedKey: params_authorizedKey, certificate: params_certificate, command: params_command, compose: params_compose, container: params_container, cron: params_cron, directory: params_directory, dnfModule: params_dnfModule, dnfRepository: params_dnfRepository, dnsRecord: params_dnsRecord, exclusive: params_exclusive, file: params_file, filesystem: params_filesystem, firewall: params_firewall, git: params_git, group: params_group, guardedFile: params_guardedFile, hostname: params_hostname, hostsEntry: params_hostsEntry, hugepages: params_hugepages, kernelModule: params_kernelModule, limits: params_limits, link: params_link, liveSettings: params_liveSettings, locale: params_locale, logRotate: params_logRotate, mount: params_mount, mysqlDatabase: params_mysqlDatabase, mysqlGrant: params_mysqlGrant, mysqlUser: params_mysqlUser, package: params_package, packageUpdates: params_packageUpdates, postgresDatabase: params_postgresDatabase, postgresExtension: params_postgresExtension, postgresGrant: params_postgresGrant, postgresUser: params_postgresUser, pythonEnv: params_pythonEnv, reboot: params_reboot, selinuxBoolean: params_selinuxBoolean, selinuxFileContext: params_selinuxFileContext, selinuxPort: params_selinuxPort, service: params_service, sudoers: params_sudoers, swap: params_swap, sysctl: params_sysctl, timer: params_timer, timezone: params_timezone, unit: params_unit, unmanaged: params_unmanaged, user: params_user, wait: params_wait };

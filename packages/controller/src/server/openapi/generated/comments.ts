@@ -499,6 +499,7 @@ export const COMMENTS: Readonly<Record<string, string>> = {
   "ExchangeRequest": "One round trip to a process on a host. Without `start`, it is safe to repeat.",
   "ExchangeRequest/process": "An id that the caller chooses.",
   "ExchangeRequest/start": "Runs a command in the user's shell and home directory, as sshd does.",
+  "ExchangeRequest/start/mayDisconnect": "Keeps firewall rules that cut the agent off.",
   "ExchangeRequest/input": "`last` closes standard input, unless it is a terminal.",
   "ExchangeRequest/stdoutAt": "How much output the caller has. The host discards that much.",
   "ExchangeRequest/waitFor": "Delays the response by up to ten seconds, until this happens or a full chunk of output is ready.",
