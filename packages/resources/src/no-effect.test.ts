@@ -74,6 +74,27 @@ describe('timer', () => {
   });
 });
 
+test.each<[KnownKind, object, object]>([
+  ['filesystem', { options: ['-m', '5'] }, { options: ['-m', '1'] }],
+  ['package', { recommends: false }, { recommends: true }],
+  ['user', { system: false }, { system: true }],
+  ['group', { system: false }, { system: true }],
+])('%s warns if a parameter changes that only its creation uses', (kind, before, params) => {
+  const { warningsAboutEdit } = providers[kind];
+  expect(warningsAboutEdit?.(before, params, {})).toEqual(containing(['has no effect']));
+  expect(warningsAboutEdit?.(before, params, undefined)).toEqual([]);
+  expect(warningsAboutEdit?.(params, params, {})).toEqual([]);
+});
+
+test.each([
+  ['active', ['starts its job at once']],
+  ['inactive', []],
+])('a new schedule for a timer that is %s announces whether its job may start', async (state, expected) => {
+  const params = { name: 'logrotate.timer', dropIn: 'time', content: '[Timer]\nOnCalendar=\nOnCalendar=03:00\n' };
+  const commands = [systemd(`Id=logrotate.timer\nActiveState=${state}`)];
+  expect(await warningsFor({ commands }, 'unit', params)).toEqual(containing(expected));
+});
+
 describe('hostsEntry', () => {
   const entry = { name: 'db', address: '10.0.0.5' };
 

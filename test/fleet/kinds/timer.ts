@@ -16,6 +16,33 @@ export function timerClaims(getHost: () => KindsHost): void {
     ]);
   });
 
+  test.each([true, false])('a new time that has passed does not start the job (catchUp: %s)', async (catchUp) => {
+    const name = `moved-${catchUp}`;
+    const at = async (when: string) =>
+      job(name, { catchUp, calendar: await getHost().sh(`date -u -d '${when}' '+%T UTC'`) });
+    const lastStart = () => getHost().sh(`systemctl show -P ExecMainStartTimestampMonotonic ${name}.service`);
+    await getHost().apply(job(name, { catchUp, calendar: '*:*:*' }));
+    await getHost().until(`[ "$(systemctl show -P ExecMainStartTimestampMonotonic ${name}.service)" != 0 ]`);
+    // A drop-in ends the runs, but the timer stays active and remembers the last one.
+    const dropIn = `/run/systemd/system/${name}.timer.d`;
+    await getHost().sh(`mkdir ${dropIn}; printf '[Timer]\\nOnCalendar=\\nOnCalendar=yearly\\n' >${dropIn}/a.conf
+      systemctl daemon-reload; sleep 3; rm -r ${dropIn}`);
+    const [before, moved] = [await lastStart(), await at('-1 second')];
+    expect(await getHost().apply(moved)).toMatchObject({ outcome: 'changed' });
+    await getHost().sh('sleep 2');
+    expect(await lastStart()).toBe(before);
+    await getHost().remove(moved);
+  });
+
+  test('a new command keeps a run that is being delayed', async () => {
+    const delayed = (argv: string[]) => job('delayed', { argv, calendar: '*:*:*', spreadMs: 30 * 86_400_000 });
+    await getHost().apply(delayed(['/bin/true']));
+    const next = await nextOf('delayed');
+    await getHost().sh('sleep 2');
+    expect(await getHost().apply(delayed(['/bin/echo']))).toMatchObject({ outcome: 'changed' });
+    expect(await nextOf('delayed')).toBe(next);
+  });
+
   test('the randomized delay is stable on a host and differs between timers', async () => {
     const spread = (name: string) => job(name, { spreadMs: 20 * 3_600_000 });
     await getHost().apply(spread('one'), spread('two'));

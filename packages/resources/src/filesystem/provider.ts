@@ -2,6 +2,7 @@ import { type DiagnosticText, diagnostic } from '@rolecall/protocol/diagnostic';
 import { ResourceError } from '../contract/error.ts';
 import type { Host } from '../contract/host.ts';
 import type { Observed, Provider } from '../contract/provider.ts';
+import { usedOnce } from '../contract/used-once.ts';
 import { runChecked } from '../host/checked.ts';
 import { requireRootOwnedPath } from '../host/own-path.ts';
 import { readEach } from '../host/read-each.ts';
@@ -103,6 +104,7 @@ export const filesystemProvider: Provider<FilesystemParams, FilesystemState> = {
     for (const { params, found } of changes) await (found.is === 'present' ? grow(host, params) : make(host, params));
   },
   warnings,
+  warningsAboutEdit: usedOnce('options', 'change the file system with its own tools, such as tune2fs'),
   async remove(host, params) {
     const found = await probe(host, params);
     if (found.is === 'held' && found.type === params.type) throw holdsDataError(params.device);

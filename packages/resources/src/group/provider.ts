@@ -2,6 +2,7 @@ import { diagnostic } from '@rolecall/protocol/diagnostic';
 import type { Host } from '../contract/host.ts';
 import type { Prior } from '../contract/prior.ts';
 import type { Observed, Provider, Write } from '../contract/provider.ts';
+import { usedOnce } from '../contract/used-once.ts';
 import { ACCOUNT_TIMEOUT_MS, readGroups } from '../host/accounts.ts';
 import { type Part, runChecked, runInTurn } from '../host/checked.ts';
 import { readTogether } from '../host/read-each.ts';
@@ -58,6 +59,7 @@ export const groupProvider: Provider<GroupParams, GroupState> = {
   want: ({ name, gid }) => ({ name, ...(gid === undefined ? {} : { gid }) }),
   read: (host, wanted) => readTogether(wanted, (all) => read(host, all)),
   write,
+  warningsAboutEdit: usedOnce('system', 'to give it another ID, set `gid`'),
   affects: async (_host, { params, state, going, back }) => {
     const gid = back === undefined ? params.gid : back.state?.gid;
     const isRenumbered = !going && state !== undefined && typeof gid === 'number' && gid !== state.gid;

@@ -3,6 +3,7 @@ import { ResourceError } from '../contract/error.ts';
 import type { Host } from '../contract/host.ts';
 import type { Prior } from '../contract/prior.ts';
 import type { PlannedWrite, Provider } from '../contract/provider.ts';
+import { usedOnce } from '../contract/used-once.ts';
 import { clientsOfUnits } from '../host/clients.ts';
 import { readTogether } from '../host/read-each.ts';
 import { packageManagerOf } from '../package-manager/index.ts';
@@ -124,6 +125,7 @@ export const packageProvider: Provider<PackageParams, PackageState> = {
   removeTogether,
   gone: ({ installed }) => installed !== undefined,
   neededBy,
+  warningsAboutEdit: usedOnce('recommends', 'declare the recommended packages that you want to add or remove'),
   affects: async (host, planned) => [
     ...(planned.going ? replacementWarnings(host, planned.params) : []),
     ...(await connectionWarnings(host, planned)),

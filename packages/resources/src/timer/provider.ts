@@ -1,7 +1,7 @@
 import { type DiagnosticText, diagnostic } from '@rolecall/protocol/diagnostic';
 import { ResourceError } from '../contract/error.ts';
 import type { Host } from '../contract/host.ts';
-import type { Observed, Provider } from '../contract/provider.ts';
+import type { Observed, Provider, Write } from '../contract/provider.ts';
 import { lastLines, succeeded } from '../host/checked.ts';
 import { timerPaths, unitPath } from '../host/locations.ts';
 import { dropUnits, putUnit, systemctl, systemctlInTurn, unitsAt, unitTextAt } from '../host/own-units.ts';
@@ -81,16 +81,28 @@ async function validateCalendar(host: Host, { name, calendar }: TimerParams): Pr
   });
 }
 
-async function write(host: Host, params: TimerParams): Promise<void> {
+/** With `catchUp`, a timer that starts makes up for any time that has passed since the run in this file. */
+const dropStamp = (host: Host, params: TimerParams): Promise<unknown> =>
+  dropFile(host, `/var/lib/systemd/timers/stamp-${unitsOf(params).timer}`);
+
+/**
+ * A running timer counts from its last run, so a reload with a time that has passed today would start the job. One
+ * whose schedule stays is left running, because a restart would skip a run that `spreadMs` is delaying.
+ */
+async function write(host: Host, { params, found }: Write<TimerParams, TimerState>): Promise<void> {
   const names = unitsOf(params);
+  const state = found.is === 'present' ? found.state : undefined;
   await validateCalendar(host, params);
+  if (!(state?.running && state.loaded && state.timer === timerText(params))) {
+    if (state?.running) await control(host, params, 'stop', names.timer);
+    await dropStamp(host, params);
+  }
   await putUnit(host, names.service, serviceText(params));
   await putUnit(host, names.timer, timerText(params));
   await systemctlInTurn(host, failureMessage(params), params, [
     ['enable', '--no-reload', names.timer],
     ['daemon-reload'],
-    // A running timer keeps its previously computed trigger time until it is restarted.
-    ['restart', names.timer],
+    ['start', names.timer],
   ]);
 }
 
@@ -100,12 +112,12 @@ const control = (host: Host, params: TimerParams, ...args: readonly string[]): P
 async function disable(host: Host, params: TimerParams): Promise<void> {
   const { timer } = unitsOf(params);
   if ((await unitTextAt(host, timer)) !== undefined) await control(host, params, 'disable', '--now', timer);
+  await dropStamp(host, params);
 }
 
-/** systemd keeps the time of a removed timer's last run, and a failure, which would leave the host degraded. */
-async function clearLastRun(host: Host, params: TimerParams): Promise<void> {
-  const { service, timer } = unitsOf(params);
-  await dropFile(host, `/var/lib/systemd/timers/stamp-${timer}`);
+/** systemd keeps the failure of a removed job, which would leave the host degraded. */
+async function clearFailure(host: Host, params: TimerParams): Promise<void> {
+  const { service } = unitsOf(params);
   if ((await unitsAt(host, [service])).get(service)?.get('ActiveState') === 'failed')
     await control(host, params, 'reset-failed', service);
 }
@@ -138,12 +150,12 @@ export const timerProvider: Provider<TimerParams, TimerState> = {
   ],
   read: (host, wanted) => readTogether(wanted, (all) => read(host, all)),
   async write(host, changes) {
-    for (const { params } of changes) await write(host, params);
+    for (const change of changes) await write(host, change);
   },
   async remove(host, params) {
     await disable(host, params);
     if (await dropUnits(host, Object.values(unitsOf(params)))) await control(host, params, 'daemon-reload');
-    await clearLastRun(host, params);
+    await clearFailure(host, params);
   },
   footprint: () => ({}),
   async capture(host, params) {
@@ -156,9 +168,9 @@ export const timerProvider: Provider<TimerParams, TimerState> = {
     const { timer } = unitsOf(params);
     await disable(host, params);
     await restorePaths(host, paths);
-    if (paths[unitPath(timer)] === null) await clearLastRun(host, params);
+    if (paths[unitPath(timer)] === null) await clearFailure(host, params);
     await control(host, params, 'daemon-reload');
     if (state.enabled === true) await control(host, params, 'enable', timer);
-    if (state.running === true) await control(host, params, 'restart', timer);
+    if (state.running === true) await control(host, params, 'start', timer);
   },
 };

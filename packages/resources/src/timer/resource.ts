@@ -66,7 +66,7 @@ export const timer = defineKind({
   notes: [
     "systemd derives the time of each host from /etc/machine-id and the timer's name (`FixedRandomDelay=`), so it stays the same over boots and changes. This needs systemd 247 (Debian 11, Ubuntu 22.04). An older one picks a new time each time.",
     'Two runs of one timer never overlap, with or without a mutex. A run that waits too long for its mutex fails with exit code 75.',
-    'If the timer is changed or removed, a run in progress is allowed to finish.',
+    'An apply never starts the job, even if its new time has already passed today. If the timer is changed or removed, a run in progress is allowed to finish.',
     'Plans warn if the last run failed, if no further run is scheduled, or if a drop-in overrides the schedule, the command or another declared setting, or adds a condition.',
     '`journalctl -u NAME.service` shows what it did, and `systemctl list-timers` when it runs next.',
   ],

@@ -61,7 +61,7 @@ export const timerText = ({ name, calendar, spreadMs, catchUp }: TimerParams): s
 
 /**
  * Reads the description that 0.2.0 wrote as the current one. Rewriting the unit for that alone would restart the timer,
- * which can run its job, and would show as drift on every host.
+ * which can skip a run, and would show as drift on every host.
  */
 export const withCurrentDescription = (text: string): string =>
   text.replace(/^Description=Times of the job /m, 'Description=Timer for job ');

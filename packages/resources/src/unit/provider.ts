@@ -11,6 +11,7 @@ import { bytesOf, insteadOf, putFiles } from '../host/regular-file.ts';
 import { showUnits, type UnitProperties } from '../host/systemctl.ts';
 import { isTemplate } from '../host/unit-name.ts';
 import { installWarnings, updateInstallLinks } from './install-links.ts';
+import { scheduleWarnings } from './new-schedule.ts';
 import type { UnitParams } from './resource.ts';
 
 export interface UnitState {
@@ -209,7 +210,12 @@ export const unitProvider: Provider<UnitParams, UnitState> = {
     await updateInstallLinks(host, params, previous, undefined);
   },
   affects: async (host, { params, state, going, back }) =>
-    going || back !== undefined ? [] : installWarnings(host, params, state?.content),
+    going || back !== undefined
+      ? []
+      : [
+          ...(await installWarnings(host, params, state?.content)),
+          ...(await scheduleWarnings(host, params, state?.content)),
+        ],
   footprint: () => ({ createsParents: true }),
   capture: async (host, params) => ({ paths: await capturePaths(host, [unitFilePath(params)]) }),
   async restore(host, params, { paths = {} }) {

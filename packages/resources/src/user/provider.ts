@@ -4,6 +4,7 @@ import { ResourceError } from '../contract/error.ts';
 import type { Host } from '../contract/host.ts';
 import type { Prior } from '../contract/prior.ts';
 import type { Observed, PlannedWrite, Provider, Write } from '../contract/provider.ts';
+import { usedOnce } from '../contract/used-once.ts';
 import { ACCOUNT_TIMEOUT_MS, type Account, type GroupEntry, readAccounts, readGroups } from '../host/accounts.ts';
 import { runChecked, runInTurn } from '../host/checked.ts';
 import { requireRootOwnedPath } from '../host/own-path.ts';
@@ -256,6 +257,7 @@ export const userProvider: Provider<UserParams, UserState> = {
   write,
   together: true,
   shared: sharedGroups,
+  warningsAboutEdit: usedOnce('system', 'to give it another ID, set `uid`'),
   footprint: ({ name, home = `/home/${name}` }) => ({ trees: [home] }),
   holdsData: true,
   warnings: ({ name }, state) =>

@@ -65,6 +65,10 @@ export const RESOURCE_WARNINGS = {
     meaning: "The last run of a timer's job failed.",
     hint: "read the job's log, and fix the cause",
   },
+  job_may_start: {
+    meaning: 'A `unit` changes the schedule of a running timer, which can start its job during the apply.',
+    hint: 'apply when the job may run, or declare it with timer(), which waits for the next time',
+  },
   job_never_runs: {
     meaning: 'A cron job or a timer is in place, but does not run, or stops running at the next boot.',
     hint: 'fix the cause, or remove the job',
