@@ -57,6 +57,12 @@ test('a second apply changes nothing, and manual changes are shown with password
   expect(await answers()).toContain('* tiny/setuid: true');
 }, 300_000);
 
+test('a password that its package has erased stays erased', async () => {
+  await sh("echo 'SET tiny/password' | debconf-communicate tiny");
+  await done('apply', site('yes'), '-y', '--detailed-exitcode');
+  expect(await sh("echo 'GET tiny/password' | debconf-communicate tiny")).toMatch(/^0\s*$/);
+}, 300_000);
+
 test('nothing differs after a reboot', () => nothingDiffersAfterBoot(fleet, site('yes')), 300_000);
 
 test('a simulation applies the kind to a copy, and a rollback restores the previous state', async () => {

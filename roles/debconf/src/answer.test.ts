@@ -26,7 +26,9 @@ test.each(cases)('debconf.answer: %s', async (_, { given, params, expected }) =>
   if (expected.error !== undefined) await expect(settled).rejects.toThrow(expected.error);
   else expect(await settled).toEqual({ is: 'settled', differing: expected.differs });
   expect(host.commands.map(({ argv }) => argv.join(' '))).toEqual(expected.commands);
-  if (expected.input !== undefined) expect(host.commands[0]?.input).toBe(expected.input);
+  // A password's receipt is salted.
+  const input = host.commands[0]?.input?.toString().replace(/^rolecall .*\n/m, '');
+  if (expected.input !== undefined) expect(input).toBe(expected.input);
   if (expected.error !== undefined) return;
   host.forget();
   await converge(provider, host, desired);
@@ -65,6 +67,27 @@ describe('debconf.answer', () => {
     const after = hostWith(KNOWN);
     await provider.restore?.(after, params, (await provider.capture?.(hostWith(''), params)) ?? {});
     expect(commandsRun(after)).toEqual(['debconf-communicate: UNREGISTER tiny/setuid\n']);
+  });
+
+  test('does not write a password again that its package has erased, unless it changes', async () => {
+    const password = { ...params, question: 'tiny/password', type: 'password', value: 'first' } as const;
+    const before = hostWith('');
+    await provider.write(before, [{ params: password, found: { is: 'absent' } }]);
+    const receipt = /rolecall\/tiny\/password password (\S+)/.exec(commandsRun(before).join())?.[1];
+    expect(receipt).not.toContain('first');
+    const host = hostWith(`Name: tiny/password\nValue: \n\nName: rolecall/tiny/password\nValue: ${receipt}\n`);
+    expect(await provider.read(host, [password, { ...password, value: 'second' }])).toEqual([
+      { is: 'present', state: provider.want(password) },
+      { is: 'present', state: { value: '', seen: false } },
+    ]);
+  });
+
+  test.each([
+    ['installed', [expect.stringContaining('tiny is already installed')]],
+    ['config-files', []],
+  ])('warns only if a new answer comes too late: %s', async (stdout, expected) => {
+    const host = new FakeHost({ commands: [{ argv: ['dpkg-query', '…'], stdout }] });
+    expect(await provider.affects?.(host, { params, state: undefined, going: false })).toEqual(expected);
   });
 
   test.each([

@@ -1,5 +1,14 @@
-import { type Host, type ParamsOf, type Provider, readTogether, runChecked } from '@rolecall/roles/provider';
+import {
+  diagnostic,
+  type Host,
+  type Observed,
+  type ParamsOf,
+  type Provider,
+  readTogether,
+  runChecked,
+} from '@rolecall/roles/provider';
 import { type QuestionState, questions } from './database.ts';
+import { isReceiptFor, RECEIPT_OWNER, receiptFor, receiptQuestion } from './receipt.ts';
 import type { answer } from './resource.ts';
 
 type Params = ParamsOf<typeof answer>;
@@ -25,9 +34,34 @@ const describeAnswers = (all: readonly Params[]): string =>
 const communicate = (host: Host, params: Params, line: string): Promise<void> =>
   runDebconf(host, describeAnswers([params]), ['debconf-communicate', params.package], [line]);
 
+const receiptOf = (params: Params): Params => ({
+  ...params,
+  package: RECEIPT_OWNER,
+  question: receiptQuestion(params.question),
+});
+
+const selections = (params: Params): readonly string[] => [
+  selection(params, params.value),
+  ...(params.type === 'password' ? [selection(receiptOf(params), receiptFor(params.value))] : []),
+];
+
+function readOne({ question, value }: Params, known: ReadonlyMap<string, QuestionState>): Observed<QuestionState> {
+  const state = known.get(question);
+  if (state === undefined) return { is: 'absent' };
+  const isUsed = state.value === '' && isReceiptFor(value, known.get(receiptQuestion(question))?.value);
+  return { is: 'present', state: isUsed ? { value, seen: true } : state };
+}
+
 async function remove(host: Host, params: Params): Promise<void> {
-  if (!(await questions(host)).has(params.question)) return;
-  await communicate(host, params, `UNREGISTER ${params.question}`);
+  const known = await questions(host);
+  for (const entry of [params, receiptOf(params)])
+    if (known.has(entry.question)) await communicate(host, entry, `UNREGISTER ${entry.question}`);
+}
+
+async function isInstalled(host: Host, name: string): Promise<boolean> {
+  // biome-ignore lint/suspicious/noTemplateCurlyInString: this is dpkg's syntax for a field
+  const { stdout } = await host.query(['dpkg-query', '--show', '--showformat=${db:Status-Status}', '--', name]);
+  return stdout.startsWith('installed');
 }
 
 /** Reads all answers from debconf's files in one pass, and sets them with a single command. */
@@ -38,15 +72,17 @@ export const provider: Provider<Params, QuestionState> = {
   read: (host, desired) =>
     readTogether(desired, async () => {
       const known = await questions(host);
-      return desired.map(({ question }) => {
-        const state = known.get(question);
-        return state === undefined ? { is: 'absent' } : { is: 'present', state };
-      });
+      return desired.map((params) => readOne(params, known));
     }),
   async write(host, changes) {
     const all = changes.map(({ params }) => params);
-    const lines = all.map((params) => selection(params, params.value));
-    await runDebconf(host, describeAnswers(all), ['debconf-set-selections'], lines);
+    await runDebconf(host, describeAnswers(all), ['debconf-set-selections'], all.flatMap(selections));
+  },
+  // Rolecall does not reconfigure the package itself, because some, such as slapd, then start with an empty database.
+  async affects(host, { params: { package: name, value }, state, going, back }) {
+    if (going || back !== undefined || state?.value === value || !(await isInstalled(host, name))) return [];
+    const hint = `change the package's own configuration, or back up its data and run dpkg-reconfigure ${name} after the apply`;
+    return [diagnostic('setting_not_in_effect', `${name} is already installed, and does not use the new answer`, hint)];
   },
   remove,
   async capture(host, { question }) {

@@ -35,7 +35,8 @@ export const answer = defineKind({
   holdsData: false,
   example: `debconfAnswer('wireshark-common/install-setuid', { package: 'wireshark-common', type: 'boolean', value: 'true' })`,
   notes: [
-    'Declare it before the package, which asks when it is installed. A package that is already installed uses a new answer only when it is configured again.',
+    'Declare it before the package, which asks when it is installed. A package that is already installed uses a new answer only when it is configured again, and the plan warns about that.',
+    'A password that the package has used and erased is not written again, unless it changes.',
     'Removing it unregisters the question for this package. An answer that existed before Rolecall is kept.',
     "Answers are read from Debian's default database, the files under /var/cache/debconf.",
   ],
