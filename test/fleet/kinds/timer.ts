@@ -18,19 +18,20 @@ export function timerClaims(getHost: () => KindsHost): void {
 
   test.each([true, false])('a new time that has passed does not start the job (catchUp: %s)', async (catchUp) => {
     const name = `moved-${catchUp}`;
+    const argv = ['/bin/sh', '-c', `echo ran >>/run/${name}.log`];
     const at = async (when: string) =>
-      job(name, { catchUp, calendar: await getHost().sh(`date -u -d '${when}' '+%T UTC'`) });
-    const lastStart = () => getHost().sh(`systemctl show -P ExecMainStartTimestampMonotonic ${name}.service`);
-    await getHost().apply(job(name, { catchUp, calendar: '*:*:*' }));
-    await getHost().until(`[ "$(systemctl show -P ExecMainStartTimestampMonotonic ${name}.service)" != 0 ]`);
+      job(name, { argv, catchUp, calendar: await getHost().sh(`date -u -d '${when}' '+%T UTC'`) });
+    const runs = () => getHost().sh(`wc -l </run/${name}.log`);
+    await getHost().apply(job(name, { argv, catchUp, calendar: '*:*:*' }));
+    await getHost().until(`[ -s /run/${name}.log ]`);
     // A drop-in ends the runs, but the timer stays active and remembers the last one.
     const dropIn = `/run/systemd/system/${name}.timer.d`;
     await getHost().sh(`mkdir ${dropIn}; printf '[Timer]\\nOnCalendar=\\nOnCalendar=yearly\\n' >${dropIn}/a.conf
       systemctl daemon-reload; sleep 3; rm -r ${dropIn}`);
-    const [before, moved] = [await lastStart(), await at('-1 second')];
+    const [before, moved] = [await runs(), await at('-1 second')];
     expect(await getHost().apply(moved)).toMatchObject({ outcome: 'changed' });
     await getHost().sh('sleep 2');
-    expect(await lastStart()).toBe(before);
+    expect(await runs()).toBe(before);
     await getHost().remove(moved);
   });
 

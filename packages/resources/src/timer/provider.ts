@@ -81,22 +81,16 @@ async function validateCalendar(host: Host, { name, calendar }: TimerParams): Pr
   });
 }
 
-/** With `catchUp`, a timer that starts makes up for any time that has passed since the run in this file. */
-const dropStamp = (host: Host, params: TimerParams): Promise<unknown> =>
-  dropFile(host, `/var/lib/systemd/timers/stamp-${unitsOf(params).timer}`);
-
 /**
- * A running timer counts from its last run, so a reload with a time that has passed today would start the job. One
- * whose schedule stays is left running, because a restart would skip a run that `spreadMs` is delaying.
+ * A timer counts from its last run or start, so a new time that has passed today would start the job. systemd forgets
+ * both only for a disabled timer. One whose schedule stays is left running, or it would skip a run that `spreadMs` delays.
  */
 async function write(host: Host, { params, found }: Write<TimerParams, TimerState>): Promise<void> {
   const names = unitsOf(params);
   const state = found.is === 'present' ? found.state : undefined;
   await validateCalendar(host, params);
-  if (!(state?.running && state.loaded && state.timer === timerText(params))) {
-    if (state?.running) await control(host, params, 'stop', names.timer);
-    await dropStamp(host, params);
-  }
+  if (!(state?.running && state.loaded && state.timer === timerText(params)))
+    await disable(host, params, state?.running === true);
   await putUnit(host, names.service, serviceText(params));
   await putUnit(host, names.timer, timerText(params));
   await systemctlInTurn(host, failureMessage(params), params, [
@@ -109,10 +103,13 @@ async function write(host: Host, { params, found }: Write<TimerParams, TimerStat
 const control = (host: Host, params: TimerParams, ...args: readonly string[]): Promise<unknown> =>
   systemctl(host, failureMessage(params), ...args);
 
-async function disable(host: Host, params: TimerParams): Promise<void> {
+/** systemd refuses to stop a unit whose file is invalid. */
+async function disable(host: Host, params: TimerParams, stops = true): Promise<void> {
   const { timer } = unitsOf(params);
-  if ((await unitTextAt(host, timer)) !== undefined) await control(host, params, 'disable', '--now', timer);
-  await dropStamp(host, params);
+  if ((await unitTextAt(host, timer)) !== undefined)
+    await control(host, params, 'disable', ...(stops ? ['--now'] : []), timer);
+  // With `catchUp`, a timer that starts makes up for any time that has passed since the run in this file.
+  await dropFile(host, `/var/lib/systemd/timers/stamp-${timer}`);
 }
 
 /** systemd keeps the failure of a removed job, which would leave the host degraded. */
