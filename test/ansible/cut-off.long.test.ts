@@ -61,7 +61,7 @@ describe.each([[['apply', '--yes']], [['ansible-playbook']]])('controller %j', (
       port: fleet.controller.port,
       proto: 'tcp',
     };
-    expect(await play(command, [ufw(rule), ...TASKS.ufw])).toMatchObject({ exitCode: 0 });
+    expect(await play(command, [ufw(rule), ...TASKS.ufw])).toEqual({ exitCode: 0, output: expect.any(String) });
     expect(await rulesOn(fleet.host('host-1'))).toMatch(/^:OUTPUT DROP/m);
     await expectReachable(fleet);
     await shell(

@@ -10,7 +10,7 @@ const harden = defineRole({
 
 export default defineSite({
   name: 'one-command',
-  params,
+  parameters: params,
   hosts: { 'host-1': {} },
-  use: ({ params: { script } }) => void harden.on(['host-1'], { script }),
+  use: ({ parameters: { script } }) => void harden.on(['host-1'], { script }),
 });

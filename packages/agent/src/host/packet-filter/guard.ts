@@ -47,6 +47,10 @@ const SYSTEM: FilterSystem = {
 /** A controller on this host, or at the end of an SSH tunnel, is not reached through the network. */
 const isLoopback = ({ host }: Endpoint): boolean => /^(localhost$|127\.|::1$)/.test(host);
 
+/** `ufw status` looks for the same chain. */
+const hasUfw = (tables: readonly Table[]): boolean => tables.some(({ text }) => /^:ufw-user-input /m.test(text));
+const DISABLE_UFW: Load = { argv: ['ufw', 'disable'], input: '' };
+
 /** Undoes the changes to the packet filter with which a step cuts the agent off. */
 export class FilterGuard {
   readonly #options: GuardOptions;
@@ -144,6 +148,8 @@ export class FilterGuard {
     this.#isAway = address === undefined;
     // The controller may have come back just then.
     if (address === undefined || (await this.#system.reach(controller, 0)) !== undefined) return undefined;
+    // Without its chains, an enabled ufw rejects new rules, including the one that the error suggests.
+    if (hasUfw(after) && !hasUfw(before)) await this.#system.load(DISABLE_UFW).catch(() => {});
     await this.#restore(before, before);
     const changed = after.filter(({ text }) => !before.some((table) => table.text === text));
     return new ResourceError(
@@ -151,7 +157,7 @@ export class FilterGuard {
       `this step's firewall rules cut the agent off from the controller (${address} port ${controller.port}), so the host undid them`,
       {
         concerns: 'all',
-        hint: `Before this step, add ${rulesToAdd(changed, controller, address)}. Only the kernel's rules were undone: if the step also saved them, they cut the host off at the next boot or reload. To allow that, ${this.#options.optOut}.`,
+        hint: `Before this step, add ${rulesToAdd(changed, controller, address)}. Only the kernel's rules were undone: if the step also saved them, they can cut the host off at the next boot or reload. To allow that, ${this.#options.optOut}.`,
       },
     );
   }

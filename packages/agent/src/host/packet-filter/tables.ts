@@ -15,8 +15,11 @@ export const idOf = ({ tool, name }: Table): string => (tool.endsWith('-legacy')
 
 const NOT_INSTALLED = 127;
 
+/** Omits tables that only their own process may change, as with newer releases of firewalld. */
 export const parseNft = (listing: string): readonly Table[] =>
-  [...listing.matchAll(/^table (\S+ \S+) \{.*?^\}\n/gms)].map(([text, name = '']) => ({ tool: 'nft', name, text }));
+  [...listing.matchAll(/^table (\S+ \S+) \{.*?^\}\n/gms)]
+    .filter(([text]) => !/^\tflags .*\bowner\b/m.test(text))
+    .map(([text, name = '']) => ({ tool: 'nft', name, text }));
 
 /** Returns each table's chains and rules, without counters. */
 export const parseIptables = (tool: string, listing: string): readonly Table[] =>
