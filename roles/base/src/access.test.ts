@@ -54,7 +54,20 @@ describe('SSH access', () => {
       { port: 22 },
       { port: 24, host: '::1' },
     ]);
-    expect(() => access({ own }, [ann], { ...SSH, port: 22 })).toThrow('sshd on a listens on 2222 and 2200, not on 22');
+    expect(() => access({ own, more: ['fixed [::]:2222'] }, [ann], { ...SSH, port: 22 })).toThrow(
+      '"ListenAddress [::]:2222", which overrides',
+    );
+  });
+
+  test('moves sshd to another port, and keeps it there', () => {
+    const own = ['port 22', 'listenaddress 0.0.0.0:22', KEYS];
+    const more = ['port-in /etc/ssh/sshd_config', 'socket 0.0.0.0:22', 'socket [::]:22'];
+    expect(access({ own, more }, [ann], { ...SSH, port: 22 }).moved).toBeUndefined();
+    expect(access({ own, more }, [ann], { ...SSH, port: 24 })).toMatchObject({
+      listens: [{ port: 24 }, { port: 24, host: '::1' }],
+      moved: { port: 24, files: ['/etc/ssh/sshd_config'], sockets: ['0.0.0.0:24', '[::]:24'], isNew: true },
+    });
+    expect(access({ own, more: ['own-port 24'] }).moved).toMatchObject({ port: 24, isNew: false });
   });
 
   test('warns about accounts that other sshd files exempt from a restriction', () => {

@@ -19,10 +19,13 @@ import {
   type Person,
 } from './logins.ts';
 import type { Admin, Params } from './params.ts';
+import { type Moved, movedPort } from './ssh-port.ts';
 
 /** SSH access to one host after the role's sshd config is installed, and the settings that this requires. */
 export interface Access {
   readonly listens: readonly Listens[];
+  /** Omitted while sshd has the port that the host gave it. */
+  readonly moved?: Moved;
   /**
    * Admins, and their groups, that the host's allow lists would exclude. The role's config adds them to those lists.
    */
@@ -102,28 +105,19 @@ const canAfter = (person: Person): boolean =>
   listsExcluding(person, person.after).length === 0 &&
   loginMethodsOf(person, person.after).length > 0;
 
-/** Throws if sshd rejects its configuration, would ignore the role's file, or does not listen on the declared port. */
-function checkSshdConfig(
-  host: string,
-  { refused, after }: Logins,
-  { port, maxAuthTries }: Params['ssh'],
-  endpoints: readonly Listens[],
-) {
+/** Throws if sshd rejects its configuration, or would ignore the role's file. */
+function checkSshdConfig(host: string, { refused, after }: Logins, { maxAuthTries }: Params['ssh']): void {
   if (refused !== undefined) {
-    throw new RoleError('bad_params', `sshd on ${host} rejects its configuration, so nothing was changed: ${refused}`);
+    throw new RoleError(
+      'bad_params',
+      `sshd on ${host} rejects its configuration, so nothing was changed: ${refused}. Correct it until "sshd -t" succeeds`,
+    );
   }
   if (after.maxauthtries?.[0] !== String(maxAuthTries)) {
     const line = 'Include /etc/ssh/sshd_config.d/*.conf';
     throw new RoleError(
       'bad_params',
       `sshd on ${host} would ignore the new settings: add "${line}" at the top of /etc/ssh/sshd_config`,
-    );
-  }
-  if (port !== undefined && !endpoints.some((endpoint) => endpoint.port === port)) {
-    const found = [...new Set(endpoints.map((endpoint) => endpoint.port))].join(' and ');
-    throw new RoleError(
-      'bad_params',
-      `sshd on ${host} listens on ${found}, not on ${port}: omit \`ssh.port\`, or change sshd's port first`,
     );
   }
 }
@@ -145,8 +139,9 @@ export function accessTo(
   { admins, ssh }: AccessParams,
   locked: readonly string[] = [],
 ): Access {
-  const listens = listensAt(logins);
-  checkSshdConfig(host, logins, ssh, listens);
+  checkSshdConfig(host, logins, ssh);
+  const moved = movedPort(host, logins, ssh.port);
+  const listens = listensAt(logins).map((place) => ({ ...place, port: moved?.port ?? place.port }));
   const asAdmins = admins.map((admin) => asAdmin(admin, logins));
   const lists = listsFor(asAdmins, ssh);
   const others = logins.people.filter(
@@ -174,6 +169,7 @@ export function accessTo(
   return {
     ...lists,
     listens,
+    ...(moved && { moved }),
     byPassword: collapseToDirectory(namesOf(kept)),
     accounts: namesOf(logins.people.filter(({ name }) => admins.some((admin) => admin.name === name))),
     says: [

@@ -6,6 +6,7 @@ import type { ExistingJournal } from './journal.ts';
 import { DEFAULTS } from './kernel.ts';
 import { listensAt } from './logins.ts';
 import type { Params } from './params.ts';
+import { otherFirewallWarnings } from './ssh-port.ts';
 import type { ExistingSettings } from './take-over.ts';
 import { customOrigins, type Origins } from './upgrades.ts';
 
@@ -70,6 +71,13 @@ export const UNTOUCHED: OnHost = {
   ...{ sysctl: DEFAULTS, origins: {} },
 };
 
+const DISABLE_COMMANDS: Readonly<Record<string, string>> = {
+  ufw: 'ufw disable',
+  // Stopping the unit leaves its rules loaded, and its own `flush` would also delete those of Docker.
+  'netfilter-persistent':
+    'systemctl disable --now netfilter-persistent && for tool in iptables ip6tables; do $tool -P INPUT ACCEPT && $tool -F INPUT; done',
+};
+
 /**
  * Throws if the host already has another firewall. Incoming traffic must pass both, so opening a port in only one has
  * no effect.
@@ -84,7 +92,7 @@ function refuseSecondFirewall(host: string, { firewall }: ExistingSettings, para
         'add the ports from "firewall-cmd --list-all-zones" to `ingress`, then set `overFirewalld: true`',
     );
   }
-  const disableCommand = firewall === 'ufw' ? 'ufw disable' : `systemctl disable --now ${firewall}`;
+  const disableCommand = DISABLE_COMMANDS[firewall] ?? `systemctl disable --now ${firewall}`;
   throw new RoleError(
     'bad_params',
     `${host} already runs ${firewall}, so incoming traffic would have to pass two firewalls: ` +
@@ -97,7 +105,11 @@ function onHost(host: string, { there, logins, failed }: Found, params: Params):
   if (failed !== undefined) throw new RoleError('bad_params', `cannot determine who can log in to ${host}: ${failed}`);
   refuseSecondFirewall(host, there, params);
   if (logins === undefined) return defaults;
-  if (!logins.unread) return { ...defaults, ...accessTo(host, logins, params, defaults.lock) };
+  if (!logins.unread) {
+    const access = accessTo(host, logins, params, defaults.lock);
+    const blocked = params.firewall === undefined ? otherFirewallWarnings(access.moved, there.firewall) : [];
+    return { ...defaults, ...access, says: [...access.says, ...blocked] };
+  }
   // The agent is too old to read the login settings. If the role is already applied, leave the host as it is.
   if (there.sshOurs) return { ...defaults, ...(logins.refused === undefined ? { listens: listensAt(logins) } : {}) };
   throw new RoleError('bad_params', `the agent on ${host} is too old to report who can log in: enroll ${host} again`);

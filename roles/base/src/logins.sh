@@ -59,6 +59,10 @@ print_now_and_after() {
 print_now_and_after
 [ -r /etc/shadow ] || echo 'unread'
 [ -s "$work/now-all" ] && [ -s "$work/after-all" ] || exit 0
+# The role's file remembers the files whose ports it has replaced.
+sed -n 's/^Port /own-port /p; s/^# Replaces the port in /port-in /p' $own 2>/dev/null || true
+grep -lsiE '^\s*Port\b' $etc/sshd_config $etc/sshd_config.d/*.conf | grep -vxF $own | sed 's/^/port-in /'
+grep -hsiE '^\s*ListenAddress\s+(\[.*\]|[^:]+):[0-9]' $etc/sshd_config $etc/sshd_config.d/*.conf | awk '{ print "fixed " $2 }'
 # With socket activation, sshd's own ports are ignored. Later drop-ins add to earlier ones, and an empty value resets
 # the list.
 if [ -e /etc/systemd/system/sockets.target.wants/ssh.socket ]; then

@@ -25,6 +25,12 @@ export interface Logins {
   readonly after: Settings;
   /** The addresses of sshd's systemd socket. */
   readonly sockets: readonly string[];
+  /** The port in the role's file, if the role has moved sshd. */
+  readonly ownPort?: number;
+  /** The other files that set a port, or did before the role moved sshd. */
+  readonly portFiles?: readonly string[];
+  /** The values of `ListenAddress` that have their own port. */
+  readonly fixedPorts?: readonly string[];
   readonly people: readonly Person[];
   /** sshd's error message, if it rejects its configuration. */
   readonly refused?: string;
@@ -61,7 +67,21 @@ export function readLogins(text: string): Logins | undefined {
     };
   });
   const sockets = after(common, 'socket');
-  return { now, after: later, sockets, people, unread: lines.includes('unread'), ...(refused && { refused }) };
+  const [ownPort] = after(common, 'own-port');
+  const ports = {
+    ...(ownPort && { ownPort: Number(ownPort) }),
+    portFiles: [...new Set(after(common, 'port-in'))].sort(),
+  };
+  return {
+    now,
+    after: later,
+    sockets,
+    ...ports,
+    fixedPorts: after(common, 'fixed'),
+    people,
+    unread: lines.includes('unread'),
+    ...(refused && { refused }),
+  };
 }
 
 /** A port that sshd listens on, and the address for testing it from the host itself. */

@@ -29,10 +29,7 @@ const admin = z
 export type Admin = z.output<typeof admin>;
 
 const ssh = z.object({
-  /**
-   * The port on which sshd is expected to listen. The role checks it but does not change it. Detected from the host if
-   * omitted.
-   */
+  /** The port on which sshd listens. If omitted, it stays as it is. */
   port: port.optional(),
   /**
    * Whether password logins are allowed. If omitted, they are allowed only for users who already depend on them and

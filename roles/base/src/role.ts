@@ -23,6 +23,7 @@ import { type Params, params } from './params.ts';
 import { readBack } from './read-back.ts';
 import { dnfUpgrades, dnfWarnings, requireSshdDropIns } from './rhel.ts';
 import { refuseLockout, sshd } from './ssh.ts';
+import { formerPortResources, portResources } from './ssh-port.ts';
 import { upgrades } from './upgrades.ts';
 
 const SSH_PORT = 22;
@@ -94,7 +95,9 @@ export const base = defineRole({
       ...timezoneAndLocale(params, host),
       // Set up the admins before sshd restricts logins.
       ...people(params, on),
+      ...(on.moved === undefined ? [] : portResources(on.moved, host)),
       ...sshd(params, on.listens.length === 0 ? undefined : on, distributionOf(host)),
+      ...(on.moved === undefined ? [] : formerPortResources(on.moved, host)),
       ...firewallRules(params, on),
       ...sessionLimits(params, on),
       ...kernel(params, on.sysctl),
@@ -113,7 +116,10 @@ export const base = defineRole({
     ];
   },
   probe: ({ params, host, decided }) => {
-    const [at] = decisionFor(decided, host.name)?.listens ?? [];
+    const { listens: [at] = [], moved } = decisionFor(decided, host.name) ?? {};
+    // A rollback is about to take that port away.
+    if (moved !== undefined && params.ssh.port === undefined)
+      return ask.unit(moved.sockets.length > 0 ? 'ssh.socket' : `${distributionOf(host).sshUnit}.service`);
     return ask.tcp(at?.port ?? params.ssh.port ?? SSH_PORT, at?.host === undefined ? {} : { host: at.host });
   },
   outputs: ({ host }) => ({ address: host.address }),

@@ -10,8 +10,9 @@ import {
 } from '@rolecall/roles';
 import type { Access } from './access.ts';
 import type { Params, Ssh } from './params.ts';
+import { portLines } from './ssh-port.ts';
 
-type PreservedAccess = Pick<Access, 'allowUsers' | 'allowGroups' | 'byPassword'>;
+type PreservedAccess = Pick<Access, 'allowUsers' | 'allowGroups' | 'byPassword' | 'moved'>;
 const NONE_KEPT: PreservedAccess = { allowUsers: [], allowGroups: [], byPassword: [] };
 
 /** Named to sort first, because sshd uses the first value it reads and cloud-init also writes to this directory. */
@@ -49,9 +50,13 @@ export const sshdSettings = (ssh: Ssh): Readonly<Record<string, string>> => ({
 });
 
 /** Renders the sshd configuration. `AllowUsers` and `AllowGroups` add to the lists in other files. */
-export const sshdConf = (ssh: Ssh, { allowUsers, allowGroups, byPassword }: PreservedAccess = NONE_KEPT): string =>
+export const sshdConf = (
+  ssh: Ssh,
+  { allowUsers, allowGroups, byPassword, moved }: PreservedAccess = NONE_KEPT,
+): string =>
   [
     '# Written by Rolecall.',
+    ...(moved === undefined ? [] : portLines(moved)),
     ...Object.entries(sshdSettings(ssh)).map(([name, value]) => `${name} ${value}`),
     ...listDirective('AllowUsers', [...(ssh.users ?? []), ...allowUsers]),
     ...listDirective('AllowGroups', allowGroups),

@@ -82,8 +82,8 @@ export const subject: Subject = {
       kept: /timezone zone.*\n?.*no longer manages/,
     },
   },
-  refusals: { 'ssh/port': { a: 22, b: 2222, message: /listens on 22, not on 2222/ } },
   reasons: {
+    'ssh/port': 'The client here has a fixed port. base-ssh-port.long.test.ts covers it.',
     keepUnlocked: 'It only concerns removed admins, which a fresh host does not have.',
     swap: 'A container has no swap of its own.',
     'firewall/overFirewalld': 'It only confirms a take-over from firewalld on the RHEL family.',
