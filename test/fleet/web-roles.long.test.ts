@@ -91,6 +91,19 @@ describe('nginx on a host with hand-made sites', () => {
   });
 });
 
+longTest('a site moves to one address and back', async () => {
+  const site = { names: ['inside.test'], port: 8081, files: '/srv/docs' };
+  const sockets = async () => (await out(web(), 'ss', '-Hltn4', 'sport = :8081')).match(/\S+:8081/g);
+  await apply('nginx', { sites: { inside: site } });
+  expect((await apply('nginx', { sites: { inside: { ...site, listen: ['host'] } } })).stdout).toContain(
+    'restarts nginx',
+  );
+  expect([await sockets(), await curl(`${web().address}:8081`)]).toEqual([[`${web().address}:8081`], 'docs']);
+  await apply('nginx', { sites: { inside: site } });
+  expect(await sockets()).toEqual(['0.0.0.0:8081']);
+  await apply('none', {});
+});
+
 longTest('a site keeps its previous certificate if ACME fails', async () => {
   const presented = () =>
     curl('-k', '--resolve', 'inside.test:443:127.0.0.1', '-o', '/dev/null', '-w', '%{certs}', 'https://inside.test/');
@@ -156,6 +169,14 @@ describe('app', () => {
     await apply('app', fromGit);
     expect((await apply('app', fromGit)).stdout).not.toMatch(/ changed(=|$| in)/m);
     await commitFiles(services(), 'app', { 'server.js': server("'two'") });
+    await succeed(fleet, ['schedules', 'apply', 'any-role', '--name', 'hourly', '--cron', '* * * * *']);
+    const hasRun = async () =>
+      / schedule:hourly .*\b(ok|changed)\b|\b(ok|changed)\b.* schedule:hourly/.test(
+        (await succeed(fleet, ['runs'])).stdout,
+      );
+    await until('the schedule has run', hasRun, 180_000);
+    await succeed(fleet, ['schedules', 'remove', 'hourly']);
+    expect(await curl('localhost:3000')).toBe('one');
     const [, run = ''] = /^run (\S+) changed/m.exec((await apply('app', fromGit)).stdout) ?? [];
     expect(await curl('localhost:3000')).toBe('two');
     await out(services(), 'systemctl', 'stop', 'ssh');

@@ -1,11 +1,13 @@
 import { certificatePath } from '@rolecall/acme';
-import { hostPort } from '@rolecall/roles';
+import { type Host, hostPort } from '@rolecall/roles';
 import { directivesIn, setsHeader, unlessSetIn } from './directives.ts';
+import { pairsOf } from './listeners.ts';
 import type { Location, Params, Site } from './params.ts';
 
 export interface ConfigContext {
   readonly use: string;
   readonly params: Params;
+  readonly host: Pick<Host, 'address'>;
   readonly ipv6Ports: readonly number[];
   /** The `address:port` pairs that hand-made sites listen on. */
   readonly bound: readonly string[];
@@ -81,13 +83,29 @@ function tlsLines(use: string, name: string, tls: NonNullable<Site['tls']>): Lin
   return [`ssl_certificate ${certificate};`, `ssl_certificate_key ${key};`];
 }
 
-function siteLines({ use, ipv6Ports, bound, challenges }: ConfigContext, name: string, site: Site): Lines {
+/** A site for all addresses must also name each address that another site names, or it gets no requests there. */
+function listenLines(
+  { params, host, ipv6Ports, bound }: ConfigContext,
+  site: Site,
+  port: number,
+  flags: string,
+): Lines {
+  const onPort = (pairs: readonly string[]) => [...new Set(pairs)].filter((pair) => pair.endsWith(`:${port}`));
+  const own = (place: string) => `listen ${place}${flags}${site.default ? ' default_server' : ''};`;
+  if (site.listen !== undefined) return onPort(pairsOf(site, host)).map(own);
+  const hasIpv6 = ipv6Ports.includes(port);
+  const named = onPort([...bound, ...Object.values(params.sites).flatMap((other) => pairsOf(other, host))]);
+  return [
+    ...named.filter((pair) => hasIpv6 || !pair.startsWith('[')).map((pair) => `listen ${pair}${flags};`),
+    ...[`${port}`, ...(hasIpv6 ? [`[::]:${port}`] : [])].map(own),
+  ];
+}
+
+function siteLines(context: ConfigContext, name: string, site: Site): Lines {
+  const { use, challenges } = context;
   const { names, tls, port, tlsPort } = site;
   const head = (port: number, flags = ''): Lines => [
-    ...bound.filter((pair) => pair.endsWith(`:${port}`)).map((pair) => `listen ${pair}${flags};`),
-    ...['', ...(ipv6Ports.includes(port) ? ['[::]:'] : [])].map(
-      (any) => `listen ${any}${port}${flags}${site.default ? ' default_server' : ''};`,
-    ),
+    ...listenLines(context, site, port, flags),
     `server_name ${names.join(' ')};`,
   ];
   const locations = locationsOf(site).map(([prefix, location], index) => ({

@@ -19,8 +19,8 @@ for path in /etc/nginx/sites-enabled/* /etc/nginx/conf.d/*.conf /etc/nginx/conf.
   esac
 done
 # For its address, `listen ADDRESS:PORT` hides every site that only has `listen PORT`.
-grep -RhsoE --exclude='zz-rolecall-*' '^[^#]*\blisten\s+[0-9]+(\.[0-9]+){3}:[0-9]+' "$@" |
-  awk '$NF !~ /^(127\.|0\.0\.0\.0:)/ { print "listen=" $NF }' | sort -u
+grep -RhsoE --exclude='zz-rolecall-*' '^[^#]*\blisten\s+([0-9]+(\.[0-9]+){3}|\[[0-9a-f:]+\]):[0-9]+' "$@" |
+  awk '$NF !~ /^(127\.|0\.0\.0\.0:|\[::1?\])/ { print "listen=" $NF }' | sort -u
 # The ports of other sites. The package's default site is marked, because the role may disable it.
 grep -RHsoE --exclude='zz-rolecall-*' '^[^#]*\blisten\s+[^#]*' "$@" | awk '{
   mark = /^\/etc\/nginx\/sites-enabled\/default:/ ? "default-" : ""
@@ -45,7 +45,10 @@ fi
 names_in() {
   grep -RhsoE '^[^#]*\bserver_name\s+[^;]+' "$@" | sed 's/.*server_name//' | grep -oE '[^[:space:]]+' | sort -u
 }
-names_in "/etc/nginx/sites-enabled/$own" "/etc/nginx/conf.d/$own" | sed 's/^/served=/'
+cat "/etc/nginx/sites-enabled/$own" "/etc/nginx/conf.d/$own" 2>/dev/null | tr -d ';' | awk '
+  $1 == "server" { port = "" }
+  $1 == "listen" { port = $2; sub(/.*:/, "", port) }
+  $1 == "server_name" { for (i = 2; i <= NF; i++) print "served=" $i ":" port }'
 if [ -s /run/nginx.pid ]; then
   enabled=$(names_in /etc/nginx/sites-enabled /etc/nginx/conf.d/*.conf)
   names_in /etc/nginx/sites-available /etc/nginx/conf.d | grep -vxF -e "$enabled" | sed 's/^/disabled=/'

@@ -1,5 +1,6 @@
 import { accountParams, certificateName, domainName } from '@rolecall/acme';
 import { bytes, duration, z } from '@rolecall/roles';
+import { directivesIn } from './directives.ts';
 
 const port = z.int().min(1).max(65_535);
 /** Excludes everything that has a meaning in nginx's syntax. */
@@ -35,6 +36,13 @@ const location = z
   .refine(hasOneContent, ONE_CONTENT);
 export type Location = z.output<typeof location>;
 
+/** Such a directive would look like a restriction, but the site would still listen on all addresses too. */
+const bindsInRaw = ({ raw, port, tlsPort, tls }: { raw: string; port: number; tlsPort: number; tls?: unknown }) =>
+  directivesIn(raw).some((directive) => {
+    const [, address, given = '80'] = /^listen (localhost|\d+\.[\d.]+|\[.+\])(?::(\d+))?[ ;]/.exec(directive) ?? [];
+    return ![undefined, '0.0.0.0', '[::]'].includes(address) && Number(given) === (tls === undefined ? port : tlsPort);
+  });
+
 const site = z
   .strictObject({
     /** The host names. */
@@ -49,6 +57,16 @@ const site = z
     tls: z.union([z.enum(['acme', 'controller']), z.strictObject({ certificate: path, key: path })]).optional(),
     /** Also answers requests for names that no site has. */
     default: z.boolean().default(false),
+    /**
+     * The addresses to listen on, instead of all. `'host'` stands for each host's own.
+     * @example ['127.0.0.1', 'host']
+     */
+    listen: z
+      .array(z.union([z.ipv4(), z.ipv6(), z.literal('host')]))
+      .min(1)
+      .max(16)
+      .refine((all) => !all.includes('0.0.0.0') && !all.includes('::'), 'omit `listen` to listen on all addresses')
+      .optional(),
     /** @default 80 */
     port: port.default(80),
     /** @default 443 */
@@ -67,6 +85,11 @@ const site = z
     raw: z.string().default(''),
   })
   .refine(hasOneContent, ONE_CONTENT)
+  .refine((given) => !bindsInRaw(given), {
+    path: ['raw'],
+    message:
+      "its `listen` directive would leave the port open on all addresses. Move the address to the site's `listen`",
+  })
   .refine(
     ({ locations }) => Object.entries(locations).every(([prefix, { files }]) => !files || prefix.endsWith('/')),
     'the prefix of a location with `files` must end with a slash',

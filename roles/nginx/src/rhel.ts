@@ -22,9 +22,11 @@ const KEEPS_DEFAULT = programText(new URL('./keeps-default.sh', import.meta.url)
 export function rhelResources({ params, host }: HostContext<Params>): readonly Declared[] {
   const sites = Object.values(params.sites);
   if (params.metrics)
-    refuse(`\`metrics\` is not supported on ${host.name}: the RHEL family has no package of the exporter`);
+    refuse(`\`metrics\` is not supported on ${host.name}: the RHEL family has no package of the exporter. Omit it`);
   if (sites.some(({ tls }) => tls === 'acme'))
-    refuse(`tls: 'acme' is not supported on ${host.name}, which is of the RHEL family`);
+    refuse(
+      `tls: 'acme' is not supported on ${host.name}, which is of the RHEL family. Give \`tls\` a certificate and a key`,
+    );
   const ports = [...portsOf(params), params.statusPort].filter((port) => !WEB_PORTS.includes(port));
   const isProxy = sites
     .flatMap((site) => [site, ...Object.values(site.locations)])

@@ -18,13 +18,29 @@ test.each([
   [80, '', false],
 ])('a site on port %d of a host with "%s" disables the welcome page: %s', (port, findings, isDisabled) => {
   const resources = evaluated({ sites: { shop: { ...shop, port } } }, findings).resources();
-  expect(resources.some(({ kind }) => kind === 'absent')).toBe(isDisabled);
+  expect(resources.some(({ kind, key }) => kind === 'absent' && key.endsWith('/default'))).toBe(isDisabled);
 });
 
 test('the plan names the sites that are no longer served', () => {
   const raw = 'server { server_name raw.test; }';
-  const served = ['shop.test', 'old.test', 'raw.test', 'old.test'];
-  expect(planSummary(params.parse({ raw, sites: { shop } }), served)).toEqual({ removes: 'the site old.test' });
+  const served = ['shop.test:80', 'old.test:80', 'raw.test:', 'old.test:443', 'shop.test:443'];
+  expect(planSummary(params.parse({ raw, sites: { shop } }), served)).toEqual({
+    removes: 'the site old.test, port 443 of shop.test',
+  });
+});
+
+test('a site with `listen` has only those addresses, and the other sites stay reachable there', () => {
+  const inside = { names: ['inside.test'], listen: ['127.0.0.1'] };
+  const listens = (sites: object) =>
+    String(evaluated({ sites }).resource('file', '/etc/nginx/sites-enabled/zz-rolecall-nginx.conf').content).match(
+      /(?<=listen )\S*80(?=;)/g,
+    );
+  expect(listens({ inside })).toEqual(['127.0.0.1:80']);
+  expect(listens({ inside, shop })).toEqual(['127.0.0.1:80', '127.0.0.1:80', '80']);
+  expect(() => listens({ shop: { ...shop, raw: 'listen 127.0.0.1:80;' } })).toThrow("the site's `listen`");
+  expect(() => evaluated({ sites: { inside: { ...inside, listen: ['10.0.0.5'] } } }, 'ipv4=80').resources()).toThrow(
+    'Add "listen 10.0.0.5:80;" to them',
+  );
 });
 
 test("a site's raw directives replace the defaults, and a location's replace the site's", () => {

@@ -24,8 +24,16 @@ import {
   valuesByHost,
 } from '@rolecall/roles';
 import { ownCertificate, sitesText, withStatus } from './config.ts';
-import { type Findings, ipv6Ports, portsOf, replacesDefault, valuesOf } from './listeners.ts';
-import { type Params, params } from './params.ts';
+import {
+  type Findings,
+  ipv6Ports,
+  portsOf,
+  refuseHidingSites,
+  replacesDefault,
+  restrictedPorts,
+  valuesOf,
+} from './listeners.ts';
+import { type Params, params, type Site } from './params.ts';
 import { planSummary } from './plan-summary.ts';
 import { rhelResources } from './rhel.ts';
 import { hiddenDirectiveWarnings, hostWarnings } from './warnings.ts';
@@ -68,7 +76,8 @@ function decide({
   const found = valuesByHost(answers.setup);
   for (const [host, facts] of found) {
     const program = valuesOf(facts, 'foreign')[0];
-    if (program !== undefined) refuse(`${host} has an nginx that is not from a package: ${program}. Remove it first`);
+    if (program !== undefined)
+      refuse(`${host} has an nginx that is not from a package: ${program}. Stop and remove it`);
   }
   const warnings = [
     ...hiddenDirectiveWarnings(use, options),
@@ -97,22 +106,29 @@ function configOf(context: Context): { readonly text: string; readonly digest: s
   const challenges = acme && !acme.params.dns ? hostPort(issuerOf(acme).address, acme.params.httpPort) : undefined;
   const facts = decided.found[host.name] ?? [];
   const bound = valuesOf(facts, 'listen');
-  const sites = sitesText({ use, params: options, ipv6Ports: ipv6Ports(options, facts), bound, challenges });
+  const sites = sitesText({ use, params: options, host, ipv6Ports: ipv6Ports(options, facts), bound, challenges });
   const digest = createHash('sha256').update(sites).digest('hex').slice(0, 16);
   return { text: withStatus(sites, options.statusPort, digest), digest };
 }
 
+/** The checks of served certificates connect to this address. */
+const isOnLoopback = ({ listen }: Site): boolean => listen?.includes('127.0.0.1') ?? true;
+
 const ownCertificates = ({ use, params: { sites } }: Context): readonly Declared[] =>
-  Object.entries(sites).flatMap(([name, { tls, names, tlsPort }]) => {
+  Object.entries(sites).flatMap(([name, site]) => {
+    const { tls, names, tlsPort } = site;
     const { certificate: path, key: keyPath } = ownCertificate(use, name);
-    return tls === 'controller' ? certificate(path, { keyPath, names, from: 'controller', ports: [tlsPort] }) : [];
+    const served = isOnLoopback(site) && { ports: [tlsPort] };
+    return tls === 'controller' ? certificate(path, { keyPath, names, from: 'controller', ...served }) : [];
   });
 
 /** The probe verifies the configuration, but certificate files that others replace are not part of it. */
 function servedCertificates({ use, params: { sites } }: Context): readonly Declared[] {
-  const served = Object.values(sites).flatMap(({ names: [name = ''], tls, tlsPort }) =>
-    typeof tls === 'object' ? [[name, `${tlsPort}`, tls.certificate] as const] : [],
-  );
+  const served = Object.values(sites)
+    .filter(isOnLoopback)
+    .flatMap(({ names: [name = ''], tls, tlsPort }) =>
+      typeof tls === 'object' ? [[name, `${tlsPort}`, tls.certificate] as const] : [],
+    );
   if (served.length === 0) return [];
   return [
     liveSettings(use, {
@@ -121,6 +137,13 @@ function servedCertificates({ use, params: { sites } }: Context): readonly Decla
       waitingFor: '"systemctl reload nginx"',
     }),
   ];
+}
+
+/** A reload cannot switch a port between all addresses and some, because the old socket is still open. */
+function restartTrigger({ use, params: options }: Context): Declared {
+  const path = `/etc/nginx/rolecall-${use}.restricted-ports`;
+  const ports = restrictedPorts(options).toSorted((a, b) => a - b);
+  return ports.length === 0 ? absent(path) : file(path, { content: `${ports.join('\n')}\n` });
 }
 
 function exporterResources({ statusPort }: Params): readonly Declared[] {
@@ -148,6 +171,7 @@ function resources(context: Context): readonly Declared[] {
     const hint = 'The host did not respond during planning. Apply again.';
     return [assert('the existing nginx was inspected during planning', { command: ['false'], hint })];
   }
+  refuseHidingSites(options, host, facts);
   const acme = acmeOf(context);
   const isRhel = distributionOf(host).family === 'rhel';
   // The name sorts last, because the first site on a port is its default.
@@ -161,6 +185,7 @@ function resources(context: Context): readonly Declared[] {
   });
   const certificates = ownCertificates(context);
   const disabled = [...replaced].map((site) => absent(site));
+  const rebinds = restartTrigger(context);
   return [
     pkg('nginx', { start: false }),
     ...(isRhel ? rhelResources(context) : []),
@@ -173,8 +198,10 @@ function resources(context: Context): readonly Declared[] {
     // The old sites stay until the new ones are known to be valid.
     config,
     ...disabled,
+    rebinds,
     service('nginx', {
       ...{ enabled: true, running: true, reloadOn: [...disabled, config, ...certificates] },
+      restartOn: [rebinds],
       reloadCommand: [RELOAD],
       ...(replaced.has(WELCOME_PAGE) && !portsOf(options).includes(80) && { mayStop: ['tcp/80'] }),
     }),

@@ -10,14 +10,15 @@ const clash = (declared: object, other: object) => {
 
 test.each([
   ['reload it for files of their own', { running: true, reloadOn: ['file:/a'] }, { reloadOn: ['file:/b'] }],
+  ['reload it with and without a command', { reloadCommand: ['true'] }, { reloadOn: ['file:/b'] }],
   ['state different things', { enabled: true }, { running: true, restart: 'now' }],
 ])('two roles may %s', (_what, declared, other) => expect(clash(declared, other)).toEqual([undefined, undefined]));
 
 test.each([
   ['`running`', { running: true }, { running: false }],
   ['`masked`', { masked: true }, { running: true }],
-  ['`restart`', { restart: 'later', restartOn: ['file:/a'] }, { restartOn: ['file:/b'] }],
-  ['`reloadCommand`', { reloadCommand: ['true'] }, { reloadOn: ['file:/b'] }],
+  ["`restart: 'later'`", { restart: 'later', restartOn: ['file:/a'] }, { restartOn: ['file:/b'] }],
+  ['`reloadCommand`', { reloadCommand: ['true'] }, { reloadCommand: ['false'] }],
 ])('two declarations conflict if they disagree on %s', (what, declared, other) =>
   expect(clash(declared, other)).toEqual([what, what]),
 );

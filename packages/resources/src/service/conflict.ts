@@ -1,4 +1,3 @@
-import { isDeepStrictEqual } from 'node:util';
 import { firstConflictingParam } from '../contract/conflicting-params.ts';
 
 /** The parameters that can conflict. Restart and reload triggers cannot, because each role handles its own. */
@@ -12,12 +11,11 @@ interface Declared {
 
 /** Returns the name of a parameter on which two declarations of a service conflict, if any. */
 export function clashOf(first: Declared, second: Declared): string | undefined {
-  const stated = firstConflictingParam(first, second, ['enabled', 'running', 'masked']);
+  const stated = firstConflictingParam(first, second, ['enabled', 'running', 'masked', 'reloadCommand']);
   if (stated !== undefined) return `\`${stated}\``;
   if (maskContradicts(first, second) || maskContradicts(second, first)) return '`masked`';
   // Either declaration may be the one that performs a pending restart or reload.
-  if ((first.restart ?? 'now') !== (second.restart ?? 'now')) return '`restart`';
-  return isDeepStrictEqual(first.reloadCommand, second.reloadCommand) ? undefined : '`reloadCommand`';
+  return (first.restart ?? 'now') === (second.restart ?? 'now') ? undefined : "`restart: 'later'`";
 }
 
 const maskContradicts = ({ masked }: Declared, { enabled, running }: Declared): boolean =>

@@ -100,7 +100,7 @@ export const service = defineKind({
       : 'may stop',
   holdsData: false,
   notes: [
-    'Several roles may declare one service, each with its own `restartOn` and `reloadOn`. If any other parameter differs, the site is rejected.',
+    'Several roles may declare one service, each with its own `restartOn` and `reloadOn`. They must agree on `restart`, and on any other parameter that both set.',
     'If another role writes a resource that both declare, the restart stays pending until this role is applied, usually in the same run.',
     'After a start or restart, the service must still be running a moment later, without another restart. Otherwise the step fails with the last lines of its journal.',
     'When a role is first applied to a host, that check overlaps with the files, links, directories, units, timers and services that it creates next, so those may exist after a failure. Everything else, including commands and restarts, waits for it.',

@@ -106,6 +106,7 @@ export const subject: Subject = {
   transitions: transitionsIn(BATCHES),
   reasons: {
     acme: 'The account only decides how a certificate is requested or shared between hosts. The web-roles and three-tier suites cover that.',
+    'sites/*/listen': 'It restarts nginx, which the other parameters must not. The web-roles suite covers it.',
     replaces: 'It has no effect on a fresh host. The take-over uses it.',
   },
   freeForm: 'raw',
