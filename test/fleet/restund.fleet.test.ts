@@ -29,6 +29,15 @@ test('a second apply changes nothing', async () => {
   expect(await Promise.all(fleet.lab.hosts.map(snapshot))).toEqual(before);
 }, 200_000);
 
+// This comes before any call, which a restart would wait for.
+test('listens on port 80, although it does not run as root', async () => {
+  using low = relays.site(["realm: 'example.com'", "realm: 'example.com', port: 80"]);
+  await applySite(fleet, low.path, '--restart', 'restund');
+  const client = ['turnutils_stunclient', '-p', '80', fleet.host('relay-1').address];
+  expect(await out(fleet.host(OUTSIDE), 'timeout', '20', ...client)).toContain('reflexive addr');
+  await applySite(fleet, example.path, '--restart', 'restund');
+}, 400_000);
+
 test('refuses a wrong or expired password', async () => {
   for (const login of [loginFor(relays.server, 'another-one'), loginFor(relays.server, SECRET, -60)])
     await expect(relays.join('relay-1', login)).rejects.toThrow('refused the client: 401');

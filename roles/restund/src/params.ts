@@ -1,11 +1,10 @@
 import { duration, secretParam, z } from '@rolecall/roles';
 
-/** The relay runs unprivileged, so it cannot bind ports below 1024. */
-const port = z.int().min(1024, 'must be at least 1024, because the relay does not run as root').max(65_535);
+const port = z.int().min(1).max(65_535);
+const relayPort = port.min(1024);
 const address = z.union([z.ipv4(), z.ipv6()]);
 
-/** The parameters of the restund role. */
-export const params = z.object({
+const shape = z.object({
   /**
    * The TURN server. Wire deploys restund, but now prefers its fork of coturn.
    * @default 'restund'
@@ -42,7 +41,7 @@ export const params = z.object({
    * @default { first: 49152, last: 65535 }
    */
   relay: z
-    .object({ first: port.default(49_152), last: port.default(65_535) })
+    .object({ first: relayPort.default(49_152), last: relayPort.default(65_535) })
     .refine(({ first, last }) => first < last, '`first` must be lower than `last`')
     .prefault({}),
   /** Private networks that clients may reach through the relay. */
@@ -65,4 +64,13 @@ export const params = z.object({
     )
     .default({}),
 });
+
+export const hasLowPort = ({ port, tls }: z.output<typeof shape>): boolean => Math.min(port, tls?.port ?? port) < 1024;
+
+/** The parameters of the restund role. */
+export const params = shape.refine(
+  // Docker grants an unprivileged user only the capabilities that the program's file has, and only coturn's image sets one.
+  (given) => !(hasLowPort(given) && given.engine === 'docker' && given.server === 'restund'),
+  "Docker cannot give restund a port below 1024. Set `server: 'coturn'` or `engine: 'podman'`",
+);
 export type Params = z.output<typeof params>;

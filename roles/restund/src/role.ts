@@ -22,7 +22,7 @@ import { type Decision, decide, readEngine, readUid } from './decide.ts';
 import { egress } from './egress.ts';
 import { endsOf } from './ends.ts';
 import { relaySettings } from './live-settings.ts';
-import { type Params, params } from './params.ts';
+import { hasLowPort, type Params, params } from './params.ts';
 import {
   ACCOUNT,
   COTURN_CONFIG,
@@ -83,7 +83,7 @@ function server(context: Context): { readonly config: Declared; readonly run: De
   const path = isCoturn ? COTURN_CONFIG : RESTUND_CONFIG;
   const uid = uidOn(context);
   // The official coturn image sets this file capability on its binary, and execve fails if the bounding set lacks it.
-  const capabilities = ['--cap-drop=ALL', ...(isCoturn ? ['--cap-add=NET_BIND_SERVICE'] : [])];
+  const capabilities = ['--cap-drop=ALL', ...(isCoturn || hasLowPort(params) ? ['--cap-add=NET_BIND_SERVICE'] : [])];
   const run = container('restund', {
     image,
     ...(archive === undefined ? {} : { archive }),
