@@ -71,7 +71,7 @@ export const Catalog = z.strictObject({
   undo: RunId.nullable(),
   resources: z.array(CatalogResource).max(20_000),
   /**
-   * Resources that have moved from this instance to another on the same host. They change owner and are left untouched.
+   * Resources that have moved from this instance to another. They change owner and are left untouched.
    */
   elsewhere: z
     .array(z.strictObject({ id: ResourceId, instance: InstanceId }))

@@ -42,6 +42,9 @@ export const APPLIED_ON = '$appliedOn';
 /** Another reserved key. If it is present, no host was queried, and the role's `whenBlank` supplies the results. */
 export const ASSUME_BLANK = '$assumeBlank';
 
+/** Another reserved key. If it is present, the run repeats a version that is already deployed. */
+export const REPEATS = '$repeats';
+
 const onHost = RoleContext.extend({ host: HostName });
 // Stored bundles read the request from the field `wish`.
 const aboutRecipe = RoleContext.extend({ wish: RecipeRequest });

@@ -54,6 +54,7 @@ export {
   type EvaluatorCallOf,
   EvaluatorLine,
   evaluatorAnswers,
+  REPEATS,
   RoleContext,
   SHARED_PARTS,
   type SharedPart,

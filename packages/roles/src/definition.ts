@@ -152,6 +152,8 @@ export interface Definition<
       readonly answers: { readonly [K in keyof Observed]: Answers<Observed[K]> };
       /** The hosts that the use has been applied on, even if the site no longer lists them. */
       readonly appliedOn: readonly string[];
+      /** Whether unattended work repeats the deployed version. A role that follows a branch must then keep its commit. */
+      readonly repeats: boolean;
     },
   ) => Decision & IfCodesRequired<DecidedWarnings, unknown>;
   /** Returns the host names in the order in which members are changed. */

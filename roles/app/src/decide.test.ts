@@ -4,7 +4,7 @@ import { params } from './params.ts';
 const [A, B] = ['a'.repeat(40), 'b'.repeat(40)];
 
 /** Decides for `ref`, given what inspect.sh printed on each host. */
-const decideFor = (ref: string, ...outputs: readonly string[]) =>
+const decideOn = (repeats: boolean, ref: string, ...outputs: readonly string[]) =>
   decide(
     'shop',
     params.parse({ git: { repository: '/git/shop', ref }, command: ['serve'] }),
@@ -14,8 +14,9 @@ const decideFor = (ref: string, ...outputs: readonly string[]) =>
         { is: 'value', value: text.split('\n').map((line) => line.split(' ')) },
       ]),
     ),
-    true,
+    { isNew: true, repeats },
   );
+const decideFor = (ref: string, ...outputs: readonly string[]) => decideOn(false, ref, ...outputs);
 
 test('a new host gets the commit that the others have resolved', () => {
   expect(decideFor('main', `ref refs/heads/main ${A}\nlisted`, 'unreachable git: not found')).toMatchObject({
@@ -29,6 +30,12 @@ test('the first release keeps its directory until the branch moves', () => {
   const deployed = `current first\nrelease first ${A}\nlisted\nref refs/heads/main`;
   expect(decideFor('main', `${deployed} ${A}`)).toMatchObject({ release: 'first', ref: A });
   expect(decideFor('main', `${deployed} ${B}`)).toMatchObject({ release: B.slice(0, 12), ref: B });
+});
+
+test('a run that repeats the deployed version keeps the running commit, also for a new host', () => {
+  const running = (commit: string) => `current x\nrelease x ${commit}\nlisted\nref refs/heads/main ${B}`;
+  expect(decideOn(true, 'main', running(A), 'unreachable git: not found').ref).toBe(A);
+  expect(() => decideOn(true, 'main', running(A), running(B))).toThrow('the hosts run different commits');
 });
 
 test('an annotated tag stands for its commit', () => {

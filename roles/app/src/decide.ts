@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto';
 import { type Answers, refuse, valuesByHost } from '@rolecall/roles';
 import type { Params } from './params.ts';
+import { dataOf } from './paths.ts';
 
 /** The lines that inspect.sh printed on a host, each split into words. */
 export type Found = readonly (readonly string[])[];
@@ -62,33 +63,60 @@ function buildSuffix({ requirements, npm, build, buildEnvironment }: Params): st
   return `-${hash.digest('hex').slice(0, 6)}`;
 }
 
+/** Returns the commit that the hosts are running, or undefined if none has a release from git. */
+function runningCommit(hosts: readonly Found[], ref: string): string | undefined {
+  const heads = hosts.flatMap((found) => {
+    const current = linesOf(found, 'current')[0]?.[0];
+    return linesOf(found, 'release').flatMap(([name, head = '']) => (name === current && isCommitId(head) ? head : []));
+  });
+  const commits = [...new Set(heads)];
+  // A tag says which commit an unfinished rollout was deploying.
+  if (commits.length > 1 && linesOf(hosts.flat(), 'ref').some(([name]) => name === `refs/tags/${ref}`))
+    return undefined;
+  if (commits.length > 1)
+    refuse(`the hosts run different commits: ${commits.join(', ')}. Apply the site by hand first`);
+  return commits[0];
+}
+
+interface Occasion {
+  /** True until the use has been applied. */
+  readonly isNew: boolean;
+  /** Whether the run repeats the deployed version, and so must not deploy a newer commit. */
+  readonly repeats?: boolean;
+}
+
 function chooseVersion(
   { git, artifact }: Params,
   hosts: readonly Found[],
-  isNew: boolean,
+  { isNew, repeats }: Occasion,
 ): Pick<Decision, 'version' | 'ref'> {
   if (git === undefined) return { version: artifact?.version ?? '', ref: null };
-  const commit = resolve(git, hosts, isNew);
+  const kept = repeats && !isCommitId(git.ref) ? runningCommit(hosts, git.ref) : undefined;
+  const commit = kept ?? resolve(git, hosts, isNew);
   if (commit === undefined) return { version: FIRST_RELEASE, ref: git.ref };
   const firsts = linesOf(hosts.flat(), 'release').filter(([name]) => name?.startsWith(FIRST_RELEASE));
   const isFirst = firsts.length > 0 && firsts.every(([, head]) => head === commit);
   return { version: isFirst ? FIRST_RELEASE : commit.slice(0, 12), ref: commit };
 }
 
-/** Chooses the release, so that all hosts get the same commit. `isNew` is true until the use has been applied. */
-export function decide(use: string, params: Params, answers: Answers<Found>, isNew: boolean): Decision {
+/** Chooses the release, so that all hosts get the same commit. */
+export function decide(use: string, params: Params, answers: Answers<Found>, occasion: Occasion): Decision {
   const found = valuesByHost(answers);
   for (const [host, lines] of found) {
     const what = linesOf(lines, 'foreign')[0]?.join(' ');
     if (what === undefined) continue;
+    const advice =
+      what === `the user ${use}`
+        ? `Stop its processes and run "usermod --home ${dataOf(use)} ${use}" on the host`
+        : 'Move it away';
     refuse(
-      `${host} already has ${what}, which this role did not create. Move it away, or use \`as\` to give ${use} another name`,
+      `${host} already has ${what}, which this role did not create. ${advice}, or use \`as\` to give ${use} another name`,
     );
   }
   const { version, ref } = chooseVersion(
     params,
     found.map(([, lines]) => lines),
-    isNew,
+    occasion,
   );
   const held = found
     .map(([host, lines]) => [host, linesOf(lines, 'held').flat()] as const)

@@ -65,7 +65,8 @@ export const app = defineRole({
   cluster: { maxUnavailable: 1 },
   observe: { setup: inspect },
   whenBlank: () => ({ setup: [] }),
-  decide: ({ use, params: options, answers, appliedOn }) => decide(use, options, answers.setup, appliedOn.length === 0),
+  decide: ({ use, params: options, answers, appliedOn, repeats }) =>
+    decide(use, options, answers.setup, { isNew: appliedOn.length === 0, repeats }),
   data,
   // Only a migration rules out a rollback.
   storesData: false,

@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import type { Sha256 } from '@rolecall/protocol';
+import type { RunEventOf, Sha256 } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import type { Services } from '../contract/services.ts';
 import { openEvaluations } from '../store/content/evaluations.ts';
@@ -15,6 +15,8 @@ const MAX_OPEN = 8;
 export interface PlanDeps {
   /** The secret whose rotation this plan checks. */
   readonly checksRotation?: string | undefined;
+  /** The trigger of an unattended run. */
+  readonly cause?: RunEventOf<'created'>['cause'];
   readonly services: Services;
   /** Returns the evaluator for a stored bundle. Its calls reject with `no_bundle` if the bundle is missing. */
   evaluatorOf(bundle: Sha256): Evaluator;

@@ -28,6 +28,8 @@ export interface UseInputs {
   readonly like: HostName | null;
   /** The use whose cluster is being bootstrapped again. */
   readonly anew?: UseName | undefined;
+  /** Whether the run applies a version that is already deployed, without a person. */
+  readonly repeats?: boolean;
   /** Returns whether the run covers a use. By default, it covers all. */
   readonly isChosen?: (use: UseName) => boolean;
   /** The use that a drill is testing. */
@@ -118,14 +120,14 @@ export async function paramsOf(
 async function decided(
   { services }: PlanDeps,
   evaluator: Evaluator,
-  { site, recorded, observes, assumesBlank, asked, anew }: UseInputs,
+  { site, recorded, observes, assumesBlank, asked, anew, repeats }: UseInputs,
   use: Pick<PreparedUse, 'role' | 'hosts'>,
   context: UseContext,
 ): Promise<Pick<PreparedUse, 'context' | 'decision'>> {
   if (!isCluster(use)) return { context, decision: null };
   const before = recorded?.find((event) => event.use === context.use);
-  const decision =
-    before ?? (await decide(services, evaluator, { site, observes, assumesBlank, asked, anew }, use, context));
+  const options = { site, observes, assumesBlank, asked, anew, repeats };
+  const decision = before ?? (await decide(services, evaluator, options, use, context));
   return { context: { ...context, record: decision.record, decided: decision.decided }, decision };
 }
 

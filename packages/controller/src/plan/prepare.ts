@@ -1,5 +1,4 @@
 import {
-  type Finding,
   type HostName,
   type InstanceId,
   instanceId,
@@ -10,13 +9,10 @@ import {
   type SiteDocument,
   type UseName,
 } from '@rolecall/protocol';
-import type { FaultCode } from '@rolecall/protocol/codes/errors';
-import { ControllerError } from '@rolecall/protocol/controller-error';
 import type { DeclaredPackage } from '@rolecall/protocol/package-rules';
 import { type Packs, packsOf } from '../agents/packs/site-packs.ts';
 import { findHost } from '../store/hosts/hosts.ts';
 import { nextTurn } from '../time-slicing.ts';
-import { acceptanceFindings } from './acceptances.ts';
 import { storeCatalogTogether } from './catalog/catalog.ts';
 import { factSchemaNotes } from './catalog/fact-schemas.ts';
 import { inheritedFrom, refuseCopied, refuseLost, withRestored } from './catalog/identity.ts';
@@ -30,12 +26,12 @@ import { frozenOn, rejectFrozenChanges } from './decisions/frozen.ts';
 import type { PlanDeps } from './deps.ts';
 import type { Evaluator } from './evaluator/evaluator.ts';
 import { isLibraryCode } from './evaluator/source-locations.ts';
-import { buildGraph } from './graph/build-graph.ts';
 import { formsCluster } from './graph/forms-cluster.ts';
 import type { Graph } from './graph/graph.ts';
-import { moveFindings, presentName } from './history/moved-names.ts';
+import { presentName } from './history/moved-names.ts';
 import { formerInstances, type PreviousInstances } from './history/previous-instances.ts';
 import { prepareJobs, refuseUnknownJobs } from './jobs/jobs.ts';
+import { loadSite } from './load-site.ts';
 import { mapWithConcurrency } from './map-with-concurrency.ts';
 import { lastGiven } from './outputs.ts';
 import { prepareUse } from './prepare-use.ts';
@@ -47,7 +43,6 @@ import { makeSecrets } from './secrets/make-secrets.ts';
 import { unlistedHostNotes } from './selection/enrolled-hosts.ts';
 import { indexOfHost } from './selection/host-index.ts';
 import { excludedHostNotes } from './selection/limit-notes.ts';
-import { factsAccessorFor, labelsFor } from './selection/members.ts';
 import { type Part, tagFilterFor, unselectedSecrets } from './selection/tag-filter.ts';
 import { unreachableReason } from './selection/unreachable-reason.ts';
 
@@ -118,6 +113,7 @@ export async function prepare(deps: PlanDeps, request: PrepareRequest): Promise<
     observes: request.observes ?? true,
     assumesBlank: request.assumesBlank,
     asked: request.asked ?? false,
+    repeats: deps.checksRotation !== undefined || (deps.cause !== undefined && deps.cause !== 'commit'),
     like: request.like ?? null,
     refuseOther: async ({ role, hosts }: Pick<PreparedUse, 'role' | 'hosts'>, context: UseContext) => {
       if (!isChosen(context.use)) return;
@@ -156,7 +152,9 @@ export async function prepare(deps: PlanDeps, request: PrepareRequest): Promise<
   const decisions = [...uses.values()].flatMap(({ decision }) => decision ?? []);
   const isSelected = ({ instance }: PreparedInstance) => isChosen(partsOfInstance(presentName(site, instance)).use);
   const gone = former.gone.filter((removed) => (limited?.has(removed.host) ?? true) && isSelected(removed));
-  const all = await handOverResources(services, site.name, claims, [...instances, ...gone]);
+  const all = await handOverResources(services, site.name, claims, [...instances, ...gone], (removed) =>
+    firstInstanceOf(graph, partsOfInstance(presentName(site, removed)).use),
+  );
   const chosen = [...uses.values()].filter(({ use }) => isChosen(use));
   const siteNotes = [former.notes, declaredOnly(site, graph), unlistedHostNotes(services, site)].flat();
   const notes = [
@@ -168,6 +166,12 @@ export async function prepare(deps: PlanDeps, request: PrepareRequest): Promise<
   const unselectedPackages = unselected.packages ?? new Map();
   return { site, graph, evaluator, uses, decisions, notes, unselectedPackages, instances: scopeLocks(site, all) };
 }
+
+const firstInstanceOf = ({ hosts }: Graph, use: UseName): InstanceId | undefined =>
+  hosts
+    .get(use)
+    ?.slice(0, 1)
+    .map((host) => instanceId(use, host))[0];
 
 /** Claims the resources of an unselected instance, so that no other instance's leftovers or packages displace them. */
 async function claimFor(
@@ -191,32 +195,6 @@ const declaredOnly = (site: SiteDocument, graph: Graph): readonly RunEventOf<'no
       about: use,
       note: `declared, but not managed yet (${(graph.hosts.get(use) ?? []).join(', ')})`,
     }));
-
-/** A site, its graph, and the problems found in either. */
-export interface CheckedSite {
-  readonly site: SiteDocument;
-  readonly graph: Graph;
-  readonly findings: readonly Finding[];
-}
-
-export async function checkSite({ services }: PlanDeps, evaluator: Evaluator): Promise<CheckedSite> {
-  const site = await evaluator.ask({ call: 'site' });
-  const labelsOf = (host: HostName) => labelsFor(services, site, host);
-  const graph = buildGraph({ site, labelsOf, documentFor: await factsAccessorFor(services, site) });
-  return {
-    site,
-    graph,
-    findings: [...graph.findings, ...moveFindings(site), ...acceptanceFindings(site)],
-  };
-}
-
-/** Returns the site and its graph. Throws a `ControllerError` for the first problem found. */
-export async function loadSite(deps: PlanDeps, evaluator: Evaluator): Promise<Omit<CheckedSite, 'findings'>> {
-  const { site, graph, findings } = await checkSite(deps, evaluator);
-  const [finding] = findings;
-  if (finding === undefined) return { site, graph };
-  throw new ControllerError(finding.code as FaultCode, finding.message, finding.at === null ? {} : { at: finding.at });
-}
 
 /** Site-wide context for preparing an instance. */
 export interface Scope {

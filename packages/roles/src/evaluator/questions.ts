@@ -6,6 +6,7 @@ import {
   type EvaluatorAnswer,
   type EvaluatorCallOf,
   type Json,
+  REPEATS,
 } from '@rolecall/protocol';
 import { canonical } from '@rolecall/protocol/canonical';
 import type { Answered } from '../agree.ts';
@@ -79,7 +80,7 @@ function answersOf(
 
 export function decide(site: BuiltSite, call: EvaluatorCallOf<'decide'>): unknown {
   const appliedOn = Object.keys(call.answers[APPLIED_ON] ?? {}).sort();
-  const context = { ...forCluster(call), answers: answersOf(site, call), appliedOn };
+  const context = { ...forCluster(call), answers: answersOf(site, call), appliedOn, repeats: REPEATS in call.answers };
   return run(definitionOf(site, call.use).decide, context, 'decide');
 }
 

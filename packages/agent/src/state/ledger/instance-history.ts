@@ -1,5 +1,5 @@
 import type { Catalog, CatalogResource, Removal, Sha256 } from '@rolecall/protocol';
-import { resourceId } from '@rolecall/protocol/id-parts';
+import { partsOfInstance, resourceId } from '@rolecall/protocol/id-parts';
 import type { DeclarationRef, Ledger } from './ledger.ts';
 
 /** A resource that was written for an instance but is no longer in its catalog. Plain data. */
@@ -158,13 +158,14 @@ export class InstanceHistory {
     return found;
   }
 
-  /** Returns the resources that move from this instance to another one that doesn't have them yet. */
+  /** Returns the resources that move from this instance to another one on this host that doesn't have them yet. */
   async passedOn(): Promise<readonly TransferredResource[]> {
     const { elsewhere = [] } = this.#catalog;
     if (elsewhere.length === 0) return [];
     const [{ byId: own }, { byId: theirs }] = [await this.#ownEntries(), await this.#otherEntries()];
     return elsewhere.flatMap(({ id, instance: to }) => {
-      const entry = theirs.has(id) ? undefined : own.get(id);
+      const isHere = partsOfInstance(to).host === partsOfInstance(this.#catalog.instance).host;
+      const entry = theirs.has(id) || !isHere ? undefined : own.get(id);
       return entry === undefined ? [] : [{ id, to, catalog: entry.catalog, index: entry.index }];
     });
   }

@@ -30,14 +30,14 @@ afterEach(async () => {
 const file = (key: string): Declared =>
   ({ kind: 'file', key, params: { path: key }, source: { file: 's', line: 1, column: 1 } }) as unknown as Declared;
 
-async function catalogOf(instance: string, paths: readonly string[]): Promise<Sha256> {
+async function catalogOf(instance: string, paths: readonly string[], declare = file): Promise<Sha256> {
   const defaults = { formerly: [], undo: null, secrets: [] };
-  const catalog = { schema: 'rolecall/catalog/1', instance, ...defaults, resources: paths.map(file) };
+  const catalog = { schema: 'rolecall/catalog/1', instance, ...defaults, resources: paths.map(declare) };
   return blobs.put(Buffer.from(canonical(catalog)));
 }
 
-async function recordApplied(instance: string, paths: readonly string[]): Promise<void> {
-  const catalog = await catalogOf(instance, paths);
+async function recordApplied(instance: string, paths: readonly string[], declare = file): Promise<void> {
+  const catalog = await catalogOf(instance, paths, declare);
   await commit(
     database,
     noteApplied({ site: 's', instance: instance as InstanceId, catalog, after: [], run: 'r-1' as RunId }),
@@ -60,7 +60,7 @@ async function passing(site: Readonly<Record<string, readonly string[]>>): Promi
       } as unknown as PreparedInstance;
     }),
   );
-  const after = await handOverResources({ database, blobs }, 's', claims, instances);
+  const after = await handOverResources({ database, blobs }, 's', claims, instances, () => undefined);
   expect(after.map(({ becomes }) => becomes)).toEqual(instances.map(({ becomes }) => becomes));
   return Object.fromEntries(
     await Promise.all(
@@ -95,6 +95,24 @@ test('does not repeat a handover in the next plan', async () => {
   await recordApplied('one@a', ['/x']);
   await recordApplied('two@a', ['/y']);
   expect(await passing({ one: ['/x'], two: ['/y'] })).toEqual({ 'one@a': 'nothing', 'two@a': 'nothing' });
+});
+
+test.each([
+  ['those that the new host declares', true, ['web']],
+  ['all, if the new host is not in the plan', false, ['web', 'dropped']],
+])("a removed host leaves a cluster's releases in place: %s", async (_, isPlanned, kept) => {
+  const release = (key: string) =>
+    key.startsWith('/') ? file(key) : ({ ...file(key), kind: 'kubernetes.release' } as Declared);
+  await recordApplied('charts@a', ['web', 'dropped', '/chart'], release);
+  const claims = new Claims();
+  if (isPlanned) claims.add('b' as HostName, 'charts' as UseName, ['web', '/chart'].map(release));
+  const instances = [
+    { instance: 'charts@a', host: 'a', catalog: await catalogOf('charts@a', []), formerly: [], gone: true },
+    ...(isPlanned ? [{ instance: 'charts@b', host: 'b', catalog: await catalogOf('charts@b', []), formerly: [] }] : []),
+  ] as unknown as PreparedInstance[];
+  const [old] = await handOverResources({ database, blobs }, 's', claims, instances, () => 'charts@b' as InstanceId);
+  const { elsewhere } = JSON.parse(Buffer.from((await blobs.get(old?.catalog as Sha256)) ?? []).toString('utf8'));
+  expect(elsewhere).toEqual(kept.map((key) => ({ id: `kubernetes.release:${key}`, instance: 'charts@b' })));
 });
 
 test('keeps artifacts referenced by a catalog that hands resources over', async () => {

@@ -1,5 +1,5 @@
 import type { Catalog, InstanceId, Sha256 } from '@rolecall/protocol';
-import { instanceId, resourceId } from '@rolecall/protocol/id-parts';
+import { instanceId, partsOfInstance, resourceId } from '@rolecall/protocol/id-parts';
 import { flatMapAsync } from '../../async-arrays.ts';
 import { resourcesIn } from '../../content/blobs/resources-in.ts';
 import type { Services } from '../../contract/services.ts';
@@ -9,8 +9,12 @@ import { mapWithConcurrency } from '../map-with-concurrency.ts';
 import type { PreparedInstance } from '../prepared.ts';
 import type { Claims } from './conflicts.ts';
 
+/** These resources are in a cluster, and their host only applies them. */
+const IS_IN_CLUSTER = /^kubernetes\./;
+
 /**
- * Hands over resources that moved from one instance to another on the same host. The previous owner's catalog lists
+ * Hands over resources that moved from one instance to another on the same host, or, if they are in a cluster, to
+ * another host of their use. The previous owner's catalog lists
  * them, so the agent neither removes nor recreates them. The catalog recorded as applied omits that list, so the
  * handover does not affect the next plan.
  */
@@ -19,14 +23,21 @@ export async function handOverResources(
   site: string,
   claims: Claims,
   instances: readonly PreparedInstance[],
+  successorOf: (removed: InstanceId) => InstanceId | undefined,
 ): Promise<readonly PreparedInstance[]> {
   const applied = await appliedOf(database, site);
+  const isTakenBy = (successor: InstanceId, id: string): boolean =>
+    claims.claimantOf(partsOfInstance(successor).host, id) !== undefined ||
+    // The successor is not in this plan, so its resources are unknown.
+    !instances.some(({ instance, catalog }) => instance === successor && catalog !== null);
   return mapWithConcurrency(instances, async (prepared) => {
     const { instance, host, catalog, formerly } = prepared;
     const former = [instance, ...formerly].flatMap((name) => applied.get(name) ?? []);
     if (catalog === null || former.every((hash) => hash === catalog)) return prepared;
     const own = new Set(await idsIn(blobs, catalog));
     const passed = [...new Set(await flatMapAsync(former, async (hash) => idsIn(blobs, hash)))].flatMap((id) => {
+      const successor = prepared.gone && IS_IN_CLUSTER.test(id) ? successorOf(instance) : undefined;
+      if (successor !== undefined && isTakenBy(successor, id)) return [{ id, instance: successor }];
       const use = own.has(id) ? undefined : claims.claimantOf(host, id);
       const newOwner = use === undefined ? instance : instanceId(use, host);
       return newOwner === instance ? [] : [{ id, instance: newOwner as InstanceId }];

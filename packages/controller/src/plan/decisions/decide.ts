@@ -2,6 +2,7 @@ import {
   APPLIED_ON,
   ASSUME_BLANK,
   type HostName,
+  REPEATS,
   type RunEventOf,
   type SiteDocument,
   type UseName,
@@ -30,6 +31,8 @@ interface QueryOptions {
   readonly asked: boolean;
   /** A use to bootstrap again, ignoring its stored record. */
   readonly anew?: UseName | undefined;
+  /** Whether the run repeats a version that is already deployed. */
+  readonly repeats?: boolean | undefined;
 }
 
 /**
@@ -39,7 +42,7 @@ interface QueryOptions {
 export async function decide(
   services: Services,
   evaluator: Evaluator,
-  { site, observes, assumesBlank, asked, anew }: QueryOptions,
+  { site, observes, assumesBlank, asked, anew, repeats }: QueryOptions,
   { role, hosts }: Pick<PreparedUse, 'role' | 'hosts'>,
   before: UseContext,
 ): Promise<Decision> {
@@ -60,7 +63,7 @@ export async function decide(
         ...asking,
         answers: isNew
           ? { ...answers, ...(assumesBlank && { [ASSUME_BLANK]: {} }) }
-          : await withAppliedHosts(services, site, before.use, answers),
+          : await withAppliedHosts(services, site, before.use, { ...answers, ...(repeats && { [REPEATS]: {} }) }),
       })
     : {};
   const context = { ...before, record, decided };

@@ -84,5 +84,5 @@ export function withKeptJobs(deps: PlanDeps, origin: Origin): PlanDeps {
       return (await Promise.all(kept)) as never;
     },
   });
-  return { ...deps, evaluatorOf: (bundle) => keep(deps.evaluatorOf(bundle)) };
+  return { ...deps, cause: origin.cause, evaluatorOf: (bundle) => keep(deps.evaluatorOf(bundle)) };
 }
