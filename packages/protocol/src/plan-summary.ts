@@ -44,10 +44,17 @@ const pointsOfNoReturn = ({ instances }: RunView): readonly Risk[] => [
   ).values(),
 ];
 
-const lowerRetentions = ({ notes }: RunView): readonly Risk[] =>
-  notes
-    .filter(({ code, note }) => (code ?? parseDiagnostic(note).code) === 'retention_lowered')
-    .map(({ about }) => ({ kind: 'removal', use: about, text: 'older backups, after the next backup' }));
+/** What is lost according to a warning, although no resource is removed. */
+const LOSSES: Readonly<Record<string, string>> = {
+  retention_lowered: 'older backups, after the next backup',
+  password_revoked: "a secret's current value; clients that still log in with it are locked out",
+};
+
+const losses = ({ notes }: RunView): readonly Risk[] =>
+  notes.flatMap(({ about, code, note }) => {
+    const text = LOSSES[code ?? parseDiagnostic(note).code ?? ''];
+    return text === undefined ? [] : [{ kind: 'removal', use: about, text }];
+  });
 
 /** Only its provider knows what a custom kind or a rollback deletes, and packet rules can cut clients off. */
 const isOpaque = ({ planned }: InstanceView): boolean =>
@@ -64,7 +71,7 @@ export function summaryOf(run: RunView): PlanSummary {
     const text = describeUse(plan, intent === 'converge');
     return text === undefined ? [] : [{ use: plan.use, text }];
   });
-  const risks = [...pointsOfNoReturn(run), ...lowerRetentions(run), ...plans.flatMap(risksOf)];
+  const risks = [...pointsOfNoReturn(run), ...losses(run), ...plans.flatMap(risksOf)];
   return {
     services,
     risks: Object.keys(RISK_LABELS).flatMap((kind) => risks.filter((risk) => risk.kind === kind)),

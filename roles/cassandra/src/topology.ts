@@ -47,7 +47,6 @@ export interface Decision {
   /** Crontabs that run repairs, as `PATH on HOST`. */
   readonly crontabs?: readonly string[];
   readonly warnings?: readonly DiagnosticText[];
-  /** What plans say about the use. */
   readonly planSummary?: { readonly first?: string; readonly restart?: string };
 }
 

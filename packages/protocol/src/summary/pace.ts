@@ -27,7 +27,13 @@ const limitOf = ({ node, interrupts = [] }: InstanceView): number =>
 /** Returns how the scheduler will take turns among these members of a use. */
 export function paceOf({ members: all, decided, rollout }: UsePlan, members: readonly InstanceView[]): Pace {
   const restarting = new Set(members);
-  const absent = all.filter((member) => !restarting.has(member) && isOutOfService(member));
+  // A member that is drained hands over to the new ones that came before it.
+  const joined = members.every(({ planned }) => planned?.drains)
+    ? all.findIndex((member) => restarting.has(member))
+    : 0;
+  const absent = all.filter(
+    (member, index) => !restarting.has(member) && isOutOfService(member) && !(index < joined && isNewMember(member)),
+  );
   // With --limit, only the decision still lists every member.
   const size = Math.max(all.length, decided?.order.length ?? 0) - absent.length;
   if (all.some(restartsTogether)) return { isRolling: false, text: members.length > 1 ? 'together' : '' };

@@ -19,7 +19,7 @@ function byWeight(names: readonly string[]): readonly string[] {
   const weightOf = (name: string): number => {
     const [kind = '', ...key] = name.split(' ');
     if (machineryOf({ kind, key: key.join(' ') }) !== undefined) return 2;
-    return ['file', 'unit', 'link', 'timer'].includes(kind) ? 1 : 0;
+    return ['file', 'unit', 'link', 'timer', 'sysctl'].includes(kind) ? 1 : 0;
   };
   return names.toSorted((a, b) => weightOf(a) - weightOf(b));
 }

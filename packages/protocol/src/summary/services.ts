@@ -1,4 +1,5 @@
 import { foldOf } from '../change-folds.ts';
+import { machineryOf } from '../machinery.ts';
 import type { InstanceView } from '../run-view.ts';
 import { paceOf } from './pace.ts';
 import { counted, hostsOf, listed } from './phrases.ts';
@@ -65,6 +66,17 @@ function otherChanges(members: readonly InstanceView[]): string {
   return `${verb} ${what} on ${hostsOf(members)}`;
 }
 
+const WITHOUT_DATA = ['file', 'unit', 'link', 'timer', 'service', 'package', 'sysctl', 'limits', 'command'];
+
+/** A role with a start guard has data, even if it declares no directory for it. */
+function keepsData({ planned }: InstanceView): boolean {
+  const removed = (planned?.changes ?? []).filter(({ action }) => action === 'remove');
+  return (
+    removed.some((change) => machineryOf(change) === 'start guard') &&
+    removed.every((change) => machineryOf(change) !== undefined || WITHOUT_DATA.includes(change.kind))
+  );
+}
+
 /** Returns one sentence about what happens to a use, or undefined if nothing does. */
 export function describeUse(plan: UsePlan, isApply: boolean): string | undefined {
   const gone = plan.changing.filter(({ node }) => node?.gone === true);
@@ -75,7 +87,9 @@ export function describeUse(plan: UsePlan, isApply: boolean): string | undefined
   const checks = plan.jobs.flatMap(({ job }) => (job?.form === 'check' ? job.name : []));
   const clauses = [
     ...(added.length > 0 ? [firstApply(plan, added)] : []),
-    ...(gone.length > 0 ? [`removed from ${hostsOf(gone)}`] : []),
+    ...(gone.length > 0
+      ? [`removed from ${hostsOf(gone)}${gone.every(keepsData) ? ', where its data stays' : ''}`]
+      : []),
     ...(services.length === 0 && settled.length > 0 ? [otherChanges(settled)] : services),
     ...(jobs.length > 0 ? [`runs ${jobs.length === 1 ? 'the job' : 'the jobs'} ${listed(jobs)}`] : []),
   ];

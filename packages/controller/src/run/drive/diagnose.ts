@@ -77,6 +77,9 @@ export function explainTimeout(
   if (sideEffects) return failForSideEffects(log, node, why);
   if (node.job !== null) return notProven(node, why);
   const isOwn = node.parts.includes('probe') && log.state.instances.get(node.instance)?.proven !== true;
+  const offline = member?.context?.peers.find(({ name }) => !planning.services.hub.isLinked(name))?.name;
+  if (!isOwn && offline !== undefined)
+    return { ...notProven(node, `${why}, and ${offline} is offline`), hint: `bring ${offline} back, or replace it` };
   return diagnose(planning, prepared, { member, probe: isOwn ? 'probe' : 'clusterProbe' }, notProven(node, why));
 }
 

@@ -125,6 +125,11 @@ export const PLAN_WARNINGS = {
     meaning: 'The site keeps fewer backups than before, so the next backup deletes the older ones.',
     hint: 'copy any that you still need, or raise `keep` again',
   },
+  password_revoked: {
+    meaning:
+      'A server drops a secret, or gets another value for it. Clients that log in with the old value are locked out.',
+    hint: 'if clients log in with it, switch them first, or use: controller secrets rotate',
+  },
   rollback_skips_restart: {
     meaning:
       'A rollback restarts only what its run restarted. A service that was restarted later keeps running with the configuration that was undone.',

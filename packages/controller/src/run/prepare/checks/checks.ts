@@ -17,6 +17,7 @@ import { omittedParameters } from './omitted-parameters.ts';
 import { otherRepository } from './other-repository.ts';
 import { removals } from './removals.ts';
 import { removesMember } from './removes-member.ts';
+import { revokedPasswords } from './revoked-passwords.ts';
 import { roleWarnings } from './role-warnings.ts';
 import { rollouts } from './rollouts.ts';
 import { runbookVersions } from './runbook-versions.ts';
@@ -40,6 +41,7 @@ const CHECKS: readonly Check[] = [
   omittedParameters,
   hostsEnrolledAgain,
   lowerRetention,
+  revokedPasswords,
   unfinishedRestore,
   roleWarnings,
   keptJobs,
