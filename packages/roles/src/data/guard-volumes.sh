@@ -1,10 +1,13 @@
 # shellcheck shell=sh disable=SC2154,SC2034 # Part of start-guard.sh, whose variables it shares.
 # Checks that the volumes of the data directories are mounted.
 
-# Prints the volumes inside the data directories, which have no stamp. A service's own mounts are not in fstab.
+# Prints the volumes inside the data directories, which have no stamp. A service's own mounts have no unit or line in fstab.
 inner_volumes() {
   printf '%s\n' "$current" | while read -r directory; do
-    findmnt --fstab --list --noheadings --output TARGET | parent=$(realpath -m "$directory")/ awk 'index($0, ENVIRON["parent"]) == 1'
+    {
+      findmnt --fstab --list --noheadings --output TARGET
+      unit_volumes
+    } | parent=$(realpath -m "$directory")/ awk 'index($0, ENVIRON["parent"]) == 1'
   done 2>/dev/null | grep -vxF -- "$current"
 }
 
@@ -42,7 +45,7 @@ await_mounts() {
   done
 }
 
-# Without a record, only fstab shows where the data belongs.
+# Without a record, only fstab and the mount units show where the data belongs.
 find_missing_volume() {
   current=$(directories 2>/dev/null) && [ -n "$current" ] || return 1
   {

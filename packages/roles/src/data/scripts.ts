@@ -43,7 +43,8 @@ export const dataChecks = (set: DataSet): string =>
 
 /**
  * Adds the function `check_location PATH` to a shell script. It fails with a message if the path leads through a dangling
- * link, or through a volume in /etc/fstab that is not mounted. Call it before a restore writes anything.
+ * link, or through an unmounted volume that has a mount unit or a line in /etc/fstab.
+ * Call it before a restore writes anything.
  *
  * @example
  *   act.command(['sh', '-c', withLocationCheck('check_location "$1"'), 'check', '/var/lib/ledger'])

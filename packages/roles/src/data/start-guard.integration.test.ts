@@ -38,7 +38,8 @@ function guard(task: string, overrides: Partial<StartGuardInput> = {}) {
   const script = startGuard(input(overrides)).before.find(({ kind }) => kind === 'file');
   const text = String(script?.params.content)
     .replace('=/var/lib/rolecall-guard', `=${path('records')}`)
-    .replace('=/run/rolecall-guard', `=${path('run')}`);
+    .replace('=/run/rolecall-guard', `=${path('run')}`)
+    .replaceAll('/etc/systemd/system', path('units'));
   writeFileSync(path('guard'), text, { mode: 0o755 });
   const env = { PATH: `${path('bin')}:${process.env.PATH}` };
   const { status, stderr } = spawnSync('sh', [path('guard'), task], { env, encoding: 'utf8' });
@@ -274,6 +275,14 @@ test('a new member does not start under a volume in fstab that is not mounted', 
 test('a new member does not start without a volume inside its data directory', () => {
   stub('findmnt', `[ "$2" = --list ] || [ "$3" = ${path('data/index')} ] && echo ${path('data/index')}`);
   expect(guard('start')).toEqual(fails('data/index is in /etc/fstab, but is not mounted'));
+});
+
+test.each(['log', 'data/index'])('a new member does not start while the mount unit of %s is inactive', (name) => {
+  mkdirSync(path('units/local-fs.target.requires'), { recursive: true });
+  writeFileSync(path('units/local-fs.target.requires/volume.mount'), `[Mount]\nWhere=${path(name)}\n`);
+  expect(guard('start')).toEqual(fails(`${name} is not mounted`));
+  stub('mountpoint', 'true');
+  expect(guard('start')).toEqual(passes);
 });
 
 test('a reinstalled system refuses disks of different ages until the guard is reset', () => {
