@@ -1,6 +1,15 @@
 import { succeed } from './harness/commands.ts';
 import { type Fleet, out, startFleet } from './harness/fleet.ts';
-import { commandsFor, failureOf, LONG_MS, longTest, outputOf, runIn } from './harness/one-role.ts';
+import {
+  CHANGED,
+  commandsFor,
+  failureOf,
+  followAdvice,
+  LONG_MS,
+  longTest,
+  outputOf,
+  runIn,
+} from './harness/one-role.ts';
 
 /** Makes changes that could lock clients out or have no effect. The tests build on each other. */
 const { apply, plan } = commandsFor('mariadb');
@@ -76,4 +85,49 @@ longTest('reports the settings that are not in effect, and no other spellings', 
 longTest('a server that cannot start gets its previous settings back', async () => {
   await failureOf(fleet, ...apply({ settings: { tmpdir: '/missing' } }));
   expect(await sql('select @@max_connections')).toBe('88');
+});
+
+const listeners = () => out(db(), 'ss', '-Hltn');
+
+longTest('another port restarts the server, and one that is in use is undone', async () => {
+  await outputOf(fleet, ...apply({}));
+  expect(await outputOf(fleet, ...plan({ port: 3307 }))).toMatch(/restart.*mariadb/);
+  await outputOf(fleet, ...apply({ port: 3307 }));
+  expect(await listeners()).toContain(':3307 ');
+  expect(await listeners()).not.toContain(':3306 ');
+  expect(await outputOf(fleet, ...apply({ port: 3307 }))).not.toMatch(CHANGED);
+  await out(db(), 'systemd-run', '--socket-property=ListenStream=127.0.0.1:3308', 'true');
+  await failureOf(fleet, ...apply({ port: 3308 }));
+  expect(await sql('select @@port, id from shop.items')).toBe('3307\t7');
+});
+
+longTest('the data moves to a mount point as the plan advises', async () => {
+  const moved = { data: '/srv/mysql' };
+  await out(db(), 'sh', '-c', 'mkdir -p /srv/disk/lost+found /srv/mysql');
+  await db().writeFile(
+    '/etc/systemd/system/srv-mysql.mount',
+    '[Mount]\nWhat=/srv/disk\nWhere=/srv/mysql\nOptions=bind\n[Install]\nWantedBy=local-fs.target\n',
+  );
+  await out(db(), 'systemctl', 'enable', '--now', 'srv-mysql.mount');
+  await followAdvice(db(), await failureOf(fleet, ...plan(moved)));
+  await outputOf(fleet, ...apply(moved));
+  expect(await sql('select @@datadir, id from shop.items')).toBe('/srv/mysql/\t7');
+  expect(await outputOf(fleet, ...apply(moved))).not.toMatch(CHANGED);
+});
+
+longTest('a guard without a record keeps the server down until its mount unit is active', async () => {
+  const guard = '/usr/local/sbin/rolecall-guard-mariadb';
+  await out(db(), 'sh', '-c', `systemctl stop mariadb srv-mysql.mount && ${guard} reset`);
+  await followAdvice(db(), (await db().exec([guard, 'start'])).stderr);
+  await outputOf(fleet, ...apply({}));
+  expect(await sql('select id from shop.items')).toBe('7');
+});
+
+longTest('remote clients get past a hand-made skip-networking as the plan advises', async () => {
+  await db().writeFile('/etc/mysql/mariadb.conf.d/60-own.cnf', '[mysqld]\nskip-networking\n');
+  await out(db(), 'systemctl', 'restart', 'mariadb');
+  const site = siteFor('127.0.0.1');
+  expect(await failureOf(fleet, ...plan(site))).toContain('Set `skip_networking: false` in `settings`');
+  await outputOf(fleet, ...apply({ ...site, settings: { skip_networking: false } }));
+  expect(await listeners()).toContain(':3307 ');
 });

@@ -1,7 +1,7 @@
 import { runScript } from './contract/host.ts';
 import { succeed } from './harness/commands.ts';
 import { type Fleet, out, startFleet } from './harness/fleet.ts';
-import { commandsFor, failureOf, LONG_MS, longTest, outputOf } from './harness/one-role.ts';
+import { CHANGED, commandsFor, failureOf, followAdvice, LONG_MS, longTest, outputOf } from './harness/one-role.ts';
 
 /** Makes changes that could stop the server or have no effect. The tests build on each other. */
 const { apply, plan } = commandsFor('postgresql');
@@ -82,4 +82,39 @@ longTest('a reader can dump a database with sequences, even if its schema is not
 longTest('warns about a new owner that cannot read the tables', async () => {
   const params = { ...BASE, databases: { shop: { owner: 'heir' } }, users: { heir: { password: PASSWORD } } };
   expect(await outputOf(fleet, ...apply(params))).toContain('heir will own shop, but cannot read tables');
+});
+
+longTest('the owner changes back once the database has been handed over, as the error advises', async () => {
+  expect(await failureOf(fleet, ...apply(BASE))).toContain('hand over the database and its tables with psql');
+  await sql('alter database shop owner to shop');
+  await outputOf(fleet, ...apply(BASE));
+});
+
+const listeners = () => out(db(), 'ss', '-Hltn');
+
+longTest('another port restarts the server, and one that is in use is undone', async () => {
+  const site = { ...BASE, users: { reports: { password: PASSWORD, databases: { shop: 'read' } } } };
+  await outputOf(fleet, ...apply(site));
+  const planned = await outputOf(fleet, ...plan({ ...site, port: 5433 }));
+  expect(planned).toMatch(/restart.*postgresql@/);
+  await outputOf(fleet, ...apply({ ...site, port: 5433 }));
+  expect(await listeners()).toContain(':5433 ');
+  expect(await listeners()).not.toContain(':5432 ');
+  expect(await outputOf(fleet, ...apply({ ...site, port: 5433 }))).not.toMatch(CHANGED);
+  await out(db(), 'systemd-run', '--socket-property=ListenStream=5434', 'true');
+  expect(await failureOf(fleet, ...apply({ ...site, port: 5434 }))).toContain('is running again');
+  expect(await sql("select current_setting('port'), id from orders")).toBe('5433|1');
+});
+
+longTest('a grant is revoked in the same apply that changes the port', async () => {
+  await outputOf(fleet, ...apply({ ...BASE, port: 5435 }));
+  expect(await sql("select has_table_privilege('reports', 'orders', 'select')")).toBe('f');
+});
+
+longTest('the data moves as the plan advises', async () => {
+  const moved = { ...BASE, data: '/srv/pg' };
+  await followAdvice(db(), await failureOf(fleet, ...plan(moved)));
+  await outputOf(fleet, ...apply(moved));
+  expect(await sql("select current_setting('data_directory'), id from orders")).toBe('/srv/pg|1');
+  expect(await outputOf(fleet, ...apply(moved))).not.toMatch(CHANGED);
 });

@@ -99,3 +99,17 @@ test('a plan calls the server new only if the host has neither a server nor data
   for (const found of [HAND_MADE, ['has-data']])
     expect(decision({}, false, ...found).planSummary).toEqual({ first: 'takes over the existing server on db-1' });
 });
+
+test("another port goes into the role's file, and stays there", () => {
+  const server = [...HAND_MADE, 'has-data'];
+  expect(decision({ port: 3307 }, true, ...server).setsPort).toBe(false);
+  expect(decision({ port: 3308 }, true, ...server)).toMatchObject({ port: 3308, setsPort: true, previousPort: 3307 });
+  expect(decision({}, true, ...server, 'own port')).toMatchObject({ port: 3307, setsPort: true });
+});
+
+test('accepts another data directory once the data has moved, and never suggests moving onto other files', () => {
+  const move = (...lines: readonly string[]) => decision({ data: '/new' }, true, ...HAND_MADE, 'has-data', ...lines);
+  expect(move('moved')).toMatchObject({ data: '/new', isOurs: true, isLost: false });
+  expect(() => move()).toThrow('cp -at /new');
+  expect(() => move('occupied')).toThrow('/new already has files');
+});

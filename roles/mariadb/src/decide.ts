@@ -10,8 +10,12 @@ export type Found = readonly (readonly string[])[];
 export interface Decision {
   readonly data: string;
   readonly port: number;
-  /** Whether the role's own file sets the data directory and the port, because the role created the server. */
+  /** Whether the role's own file sets the data directory and the port, because the role created the server or its data has moved. */
   readonly isOurs: boolean;
+  /** Whether that file sets the port of an adopted server, because the site has changed it. */
+  readonly setsPort?: boolean;
+  /** The port that this apply moves the server away from. */
+  readonly previousPort?: number;
   readonly hasOwnFile: boolean;
   readonly isTuned: boolean;
   /** Whether the host's own configuration already listens on the host's address. */
@@ -38,7 +42,7 @@ export interface Server {
   readonly decided: Decision;
 }
 
-export const DEFAULT_DATA = '/var/lib/mysql';
+const DEFAULT_DATA = '/var/lib/mysql';
 
 export const hasRemoteClients = ({ databases, users }: Params): boolean =>
   [...Object.values(databases), ...Object.values(users)].some(({ clients }) =>
@@ -74,6 +78,18 @@ function keyWarnings({ settings }: Params, configured: readonly string[] | undef
     : [];
 }
 
+function refuseUnmovedData(where: string, from: string, to: string, isOccupied: boolean): never {
+  const each = `find ${from}/ -mindepth 1 -maxdepth 1 ! -name lost+found ! -path ${to} -exec`;
+  // Between disks, an interrupted mv would leave neither directory complete.
+  const move = `systemctl stop mariadb && install -d -o mysql -g mysql ${to} && ${each} cp -at ${to} {} + && sync && ${each} rm -r {} +`;
+  const advice = isOccupied
+    ? `${to} already has files. Stop mariadb, and leave the current data in only one of the two directories, including its hidden files. Then apply again`
+    : `To move the data, first mount any new disk. Then run "${move}" on the host, and apply again`;
+  return refuse(
+    `${where} has the data directory ${from}, not ${to}. ${advice}. To leave it where it is, omit \`data\``,
+  );
+}
+
 /** Finds the server's data directory and port, and refuses an unsafe take-over. */
 export function decide(
   params: Params,
@@ -90,22 +106,27 @@ export function decide(
   const owns = (setting: string): boolean => fact('own', setting) !== undefined;
   const where = `MariaDB on ${host.name}`;
   if (has('foreign'))
-    refuse(`the database server on ${host.name} cannot be taken over, because ${fact('foreign')?.join(' ')}`);
+    refuse(
+      `the database server on ${host.name} cannot be taken over, because ${fact('foreign')?.join(' ')}. To leave it as it is, assign the role to another host, and load a dump there`,
+    );
   if (has('left-behind'))
     refuse(
-      `${where} uses the empty /var/lib/mariadb, but /var/lib/mysql has databases. Set datadir = /var/lib/mysql on the host, or \`data: '/var/lib/mariadb'\` to ignore them`,
+      `${where} uses the empty /var/lib/mariadb, but /var/lib/mysql has databases. Set datadir = /var/lib/mysql in /etc/mysql/mariadb.conf.d/50-server.cnf and restart mariadb, or set \`data: '/var/lib/mariadb'\` to ignore them`,
     );
   const skipsNetworking =
     declaredValue(params.settings, 'skip_networking') ?? (has('no-network') && !owns('skip_networking'));
   if (isOn(skipsNetworking) && hasRemoteClients(params))
-    refuse(`${where} has skip-networking, so \`clients\` cannot reach it. Remove that option`);
+    refuse(
+      `${where} has skip-networking, so \`clients\` cannot reach it. Set \`skip_networking: false\` in \`settings\``,
+    );
   if (has('scattered') && (hasRepository || (params.backups ?? params.restoring) !== undefined))
-    refuse(`${where} keeps InnoDB files outside its data directory, which \`backups\` cannot restore`);
-  const [data = params.data ?? DEFAULT_DATA, port = params.port ?? 3306] = fact('server') ?? [];
-  if ((params.data ?? data) !== data)
-    refuse(`${where} has the data directory ${data}, not ${params.data}. Move it on the host first, or omit \`data\``);
-  if ((params.port ?? Number(port)) !== Number(port))
-    refuse(`${where} has the port ${port}, not ${params.port}. Change it on the host first, or omit \`port\``);
+    refuse(
+      `${where} keeps InnoDB files outside its data directory, which \`backups\` cannot restore. Go without backups, or stop the server, move the files there, and remove the options for their directories`,
+    );
+  const [configuredData = params.data ?? DEFAULT_DATA, configuredPort = params.port ?? 3306] = fact('server') ?? [];
+  const { data = configuredData, port = Number(configuredPort) } = params;
+  if (data !== configuredData && !has('moved')) refuseUnmovedData(where, configuredData, data, has('occupied'));
+  const changesPort = port !== Number(configuredPort);
   const isNew = !has('server');
   const addresses = fact('address')?.[0]?.split(',') ?? [];
   // A hand-made server without data probably has a disk that is not mounted.
@@ -113,7 +134,9 @@ export function decide(
   const isReinstalled = wasApplied && has('unused');
   const keepsData = !isNew && has('has-data') && params.restoring === undefined;
   return {
-    ...{ data, port: Number(port), isOurs: isNew || owns('datadir'), hasOwnFile: has('own-file') },
+    ...{ data, port, isOurs: isNew || owns('datadir') || has('moved'), hasOwnFile: has('own-file') },
+    setsPort: changesPort || owns('port'),
+    ...(changesPort && { previousPort: Number(configuredPort) }),
     isTuned: params.tune ?? (isNew || has('tuned')),
     isReachable:
       !owns('bind_address') && addresses.some((address) => ['*', '::', '0.0.0.0', host.address].includes(address)),

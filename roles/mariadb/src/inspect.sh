@@ -1,11 +1,11 @@
 #!/bin/bash
-# usage: inspect SCRIPT DATA [PATH…]
+# usage: inspect INSPECT-SETTINGS INSPECT-MOVE DATA [PATH…]
 #
-# Prints this host's MariaDB, one fact per line. It does not connect to it. DATA is where a new server would be created.
-# Each PATH is from the site's settings. SCRIPT is the text of inspect-settings.sh.
+# Prints this host's MariaDB, one fact per line. It does not connect to it. The first two arguments are the texts of those
+# scripts. DATA, which may be empty, and each PATH are from the site.
 set -u
-inspect_settings=$1
-shift
+inspect_settings=$1 inspect_move=$2 wanted=$3
+shift 3
 own=/etc/mysql/mariadb.conf.d/zz-rolecall.cnf
 if dpkg-query -W -f '${db:Status-Status}\n' 'mysql-server*' 'mysql-community-server*' 'percona-*server*' 2>/dev/null | grep -qx installed; then
   echo 'foreign it is MySQL, which installing MariaDB would replace'
@@ -16,7 +16,7 @@ is_running() {
   done
   return 1
 }
-data=$1
+data=${wanted:-/var/lib/mysql}
 if [ -x /usr/sbin/mariadbd ]; then
   options=$(my_print_defaults --mysqld) || exit 1
   option() { sed -n "s/^--\(loose[-_]\)\?$1=//p" <<<"$options" | tail -n 1; }
@@ -37,6 +37,7 @@ if [ -x /usr/sbin/mariadbd ]; then
 elif is_running; then
   echo 'foreign it is not from a package'
 fi
+eval "$inspect_move"
 if [ -d "$data/mysql" ]; then echo has-data; fi
 marker=$(readlink -m "$data").restoring
 if [ -e "$marker" ]; then echo "restoring $marker"; fi
@@ -45,7 +46,7 @@ databases_in() {
 }
 databases=$(databases_in "$data")
 # A package upgrade that does not recognize the old data creates an empty server in its new default directory.
-if [[ $data != "$1" && $data == /var/lib/mariadb && -z $databases && -n $(databases_in /var/lib/mysql) ]]; then echo left-behind; fi
+if [[ $data != "$wanted" && $data == /var/lib/mariadb && -z $databases && -n $(databases_in /var/lib/mysql) ]]; then echo left-behind; fi
 if [[ -z $databases && ! -e $data/.rolecall-member && ! -e /usr/local/lib/rolecall/mariadb ]]; then echo unused; fi
 if [ -e /usr/local/sbin/rolecall-data-mariadb ]; then echo manifests; fi
 if [ -e "$own" ]; then
@@ -54,7 +55,7 @@ if [ -e "$own" ]; then
 fi
 if [[ -d /sys/kernel/security/apparmor && -d /etc/apparmor.d/local ]]; then
   echo apparmor
-  for path in "${data%/}" "${@:2}"; do echo "resolved $path -> $(readlink -m "$path")"; done
+  for path in "${data%/}" "$@"; do echo "resolved $path -> $(readlink -m "$path")"; done
   # An adopted server has paths in its own option files.
   if [ -e /lib/systemd/system/mariadb.service ] && ! grep -qs '^datadir =' "$own"; then
     sed -nE '/^--(basedir|datadir)=|(password|filekey|secret.key|token)=\//d; s/^--([^=]+)=(FILE:)?\//\1 \//p' <<<"${options:-}" |

@@ -17,7 +17,7 @@ function rowOf([name, value]: readonly [string, string]): string {
 
 /** Has the running server compare its variables with the role's settings. */
 export function liveSettingsResources(server: Server): readonly Declared[] {
-  // The server reports the port 0 with skip_networking, and these two cannot change anyway.
+  // The server reports the port 0 with skip_networking, and neither of these can change while it runs.
   const { datadir: _, port: __, ...settings } = settingsOf(server);
   const entries = Object.entries(settings)
     .map(([name, value]) => [name, `${value}`.replaceAll('\t', ' ')] as const)

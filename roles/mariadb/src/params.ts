@@ -47,9 +47,9 @@ const backups = z.strictObject({
 
 export const params = z
   .object({
-    /** The data directory. Defaults to that of the existing server, or else /var/lib/mysql. It cannot change. */
+    /** The data directory. Defaults to that of the existing server, or else /var/lib/mysql. To change it, move the data as the plan says. */
     data: path.optional(),
-    /** Defaults to that of the existing server, or else 3306. It cannot change. */
+    /** Defaults to that of the existing server, or else 3306. A change restarts the server. */
     port: z.int().min(1_024).max(65_535).optional(),
     databases: z.record(name, database).default({}),
     users: z.record(name, user).default({}),

@@ -1,15 +1,16 @@
-import { programText, shellScript } from '@rolecall/roles';
+import { programText, shellScript, withLocationCheck } from '@rolecall/roles';
 import type { Server } from './decide.ts';
 
 const DEFAULT_DATA_TEXT = programText(new URL('./program/default-data.sh', import.meta.url));
 
-/** Each argument of a query is limited to 4096 characters, so the script is passed in two parts. */
+/** Each argument of a query is limited to 4096 characters, so the script is passed in parts. */
 export const INSPECT = [
   'bash',
   '-c',
   [DEFAULT_DATA_TEXT, programText(new URL('./inspect.sh', import.meta.url))].join('\n'),
   'inspect',
   programText(new URL('./inspect-settings.sh', import.meta.url)),
+  programText(new URL('./inspect-move.sh', import.meta.url)),
 ];
 export const PROGRAM = '/usr/local/lib/rolecall/mariadb';
 export const PROGRAM_TEXT = shellScript(
@@ -19,7 +20,7 @@ export const PROGRAM_TEXT = shellScript(
   new URL('./program/setup.sh', import.meta.url),
   new URL('./program/count.sh', import.meta.url),
   new URL('./program/backup.sh', import.meta.url),
-  new URL('./program/unpack.sh', import.meta.url),
+  withLocationCheck(programText(new URL('./program/unpack.sh', import.meta.url))),
   new URL('./program/restore.sh', import.meta.url),
   new URL('./program/drill.sh', import.meta.url),
   new URL('./program/tasks.sh', import.meta.url),

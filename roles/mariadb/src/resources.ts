@@ -61,6 +61,8 @@ function serverResources(server: Server): readonly Declared[] {
         ]
       : [];
   const verify = task(server, 'verify-settings');
+  const skipsNetworking = isOn(declaredValue(params.settings, 'skip_networking'));
+  const closedPort = decided.previousPort ?? (skipsNetworking ? decided.port : undefined);
   const fill =
     params.restoring === undefined
       ? [
@@ -95,7 +97,7 @@ function serverResources(server: Server): readonly Declared[] {
       running: true,
       restartOn,
       undoFailedRestart: { unlessChanged: [decided.data] },
-      ...(isOn(declaredValue(params.settings, 'skip_networking')) && { mayStop: [`tcp/${decided.port}`] }),
+      ...(closedPort !== undefined && { mayStop: [`tcp/${closedPort}`] }),
     }),
     ...liveSettingsResources(server),
   ];

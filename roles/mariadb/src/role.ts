@@ -1,7 +1,7 @@
 import { act, ask, bootstrapNode, check, defineRole, type Job } from '@rolecall/roles';
 import { pathsIn } from './apparmor.ts';
 import { data } from './data.ts';
-import { DEFAULT_DATA, decide, type Found, type Server } from './decide.ts';
+import { decide, type Found, type Server } from './decide.ts';
 import { params } from './params.ts';
 import { BACKUP_DEADLINE_MS, INSPECT, task } from './program.ts';
 import { backup, drill, restore } from './recipes.ts';
@@ -31,7 +31,7 @@ export const mariadb = defineRole({
   cluster: { sizes: [1] },
   observe: {
     setup: ({ params: options }) =>
-      ask.command([...INSPECT, options.data ?? DEFAULT_DATA, ...pathsIn(options.settings).map(([, path]) => path)], {
+      ask.command([...INSPECT, options.data ?? '', ...pathsIn(options.settings).map(([, path]) => path)], {
         ...{ reads: 'everything', timeoutMs: 30_000 },
         parse: ({ exitCode, stdout }): Found | undefined =>
           exitCode === 0 ? stdout.split('\n').map((line) => line.split(' ')) : undefined,

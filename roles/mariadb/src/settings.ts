@@ -13,6 +13,7 @@ export function settingsOf(server: Server): Settings {
   const { params, decided } = server;
   return {
     ...(decided.isOurs && { datadir: decided.data, port: decided.port }),
+    ...(decided.setsPort && { port: decided.port }),
     ...(decided.isTuned && { innodb_buffer_pool_size: bufferPoolOf(server) }),
     ...(hasRemoteClients(params) && !decided.isReachable && { bind_address: '*' }),
     ...params.settings,

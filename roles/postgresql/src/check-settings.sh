@@ -101,7 +101,7 @@ verify_rules() {
       ORDER BY other.place LIMIT 1) first
     WHERE own.line_number IN ($lines) AND own.auth_method <> 'reject'
       AND first.auth_method IN ($BLOCKING_METHODS) AND first.line_number NOT IN ($lines)")
-  [ -z "$problems" ] || die "$problems In $file, move that line below the block of Rolecall."
+  [ -z "$problems" ] || die "$problems In $file, move that line below the block of Rolecall, and run \"systemctl reload $unit\" on the host."
 }
 
 # usage: check_locales NAME…

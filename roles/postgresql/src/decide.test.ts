@@ -29,7 +29,10 @@ test.each([
     { version: 15 },
     /is in PostgreSQL 17/,
   ],
-  ['another port', HAND_MADE, { port: 5432 }, /has the port 5433/],
+  ['a port that ALTER SYSTEM overrides', `${HAND_MADE}\nport-altered 15 main`, { port: 5432 }, /RESET port/],
+  ['another port during an upgrade', HAND_MADE, { port: 5432, version: 17 }, /Apply the new port first/],
+  ['data that has not moved', HAND_MADE, { data: '/new' }, /cp -at \/new/],
+  ['moving data onto other files', `${HAND_MADE}\noccupied`, { data: '/new' }, /already has files/],
   ['two clusters', `${HAND_MADE}\ncluster 13 main 5432 /old`, {}, /several PostgreSQL clusters/],
   ['a standby', `${HAND_MADE}\nstandby 15 main`, {}, /is a standby/],
   ['a second archiver', `${HAND_MADE}\narchives 15 main`, { backups: {} }, /already archives/],
@@ -100,4 +103,10 @@ test('a reinstalled system adopts the newest data on its old disk', () => {
 test('a plan tells a new server from a take-over', () => {
   expect(decideFor('default 17').planSummary).toEqual({ first: 'new PostgreSQL 17 server on db-1' });
   expect(decideFor(HAND_MADE).planSummary).toEqual({ first: 'takes over the PostgreSQL 15 server on db-1' });
+});
+
+test("another port goes into the role's file, and stays there", () => {
+  expect(decideFor(HAND_MADE, { port: 5433 }).setsPort).toBe(false);
+  expect(decideFor(HAND_MADE, { port: 5434 })).toMatchObject({ port: 5434, setsPort: true, previousPort: 5433 });
+  expect(decideFor(`${HAND_MADE}\nport-by-role 15 main`)).toMatchObject({ port: 5433, setsPort: true });
 });

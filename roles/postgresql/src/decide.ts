@@ -9,6 +9,10 @@ export interface Decision extends Cluster {
   /** Whether the host's own configuration already listens on the host's address. */
   readonly isReachable: boolean;
   readonly hasRestartFile: boolean;
+  /** Whether the role's own file sets the port, because the site has changed it. */
+  readonly setsPort?: boolean;
+  /** The port that this apply moves the server away from. */
+  readonly previousPort?: number;
   /** The use has had data, but this host has no cluster. */
   readonly isLost: boolean;
   /** The data directory exists without its configuration, as on a reinstalled system. */
@@ -48,19 +52,36 @@ function upgraded({ params: { version, data }, host }: Situation, old: Cluster):
 
 function refuseTakeOver({ params, host, backups }: Situation, cluster: Cluster, has: (fact: string) => boolean): void {
   const where = `PostgreSQL ${cluster.version}/${cluster.name} on ${host.name}`;
-  if (!(cluster.version >= MIN_VERSION)) refuse(`${where} is too old. This role needs version ${MIN_VERSION} or later`);
-  if (has('standby')) refuse(`${where} is a standby. This role manages only a primary`);
-  for (const key of ['data', 'port'] as const) {
-    if ((params[key] ?? cluster[key]) === cluster[key]) continue;
+  if (!(cluster.version >= MIN_VERSION))
+    refuse(`${where} is too old. This role needs version ${MIN_VERSION} or later: upgrade it by hand first`);
+  if (has('standby'))
+    refuse(`${where} is a standby. This role manages only a primary: assign it to that host, or promote this one`);
+  if ((params.port ?? cluster.port) !== cluster.port && has('port-altered'))
     refuse(
-      `${where} has the ${key === 'data' ? 'data directory' : key} ${cluster[key]}, not ${params[key]}. Change it on the host first, or omit \`${key}\``,
+      `${where} has its port from ALTER SYSTEM, which overrides \`port\`. Run "ALTER SYSTEM RESET port" there, restart the server, and apply again`,
     );
-  }
   if ((backups ?? params.backups) !== undefined && has('archives')) {
     refuse(
       `${where} already archives its WAL, which \`backups\` would end. Remove its archive_command, or ${backups ? OPT_OUT : 'omit `backups`'}`,
     );
   }
+}
+
+function refuseUnmovedData({ params, host }: Situation, { version, name, data: from }: Cluster, found: Found): void {
+  const { data: to = from } = params;
+  if (to === from) return;
+  const stop = `systemctl stop postgresql@${version}-${name}`;
+  const each = `find ${from}/ -mindepth 1 -maxdepth 1 ! -name lost+found ! -path ${to} -exec`;
+  // Between disks, an interrupted mv would leave neither directory complete.
+  const copy = `install -d -o postgres -g postgres -m 700 ${to} && ${each} cp -at ${to} {} + && sync`;
+  const configure = `pg_conftool ${version} ${name} set data_directory ${to}`;
+  const advice =
+    linesOf(found, 'occupied').length > 0
+      ? `${to} already has files. If they are all of the current data, run "${stop} && ${configure}" on the host. Otherwise, move them away. Then apply again`
+      : `To move the data, first mount any new disk. Then run "${stop} && ${copy} && ${configure} && ${each} rm -r {} +" on the host, and apply again`;
+  refuse(
+    `PostgreSQL ${version}/${name} on ${host.name} has the data directory ${from}, not ${to}. ${advice}. To leave it where it is, omit \`data\``,
+  );
 }
 
 /** Without its WAL, no backup can be restored. */
@@ -99,7 +120,10 @@ export function decide(situation: Situation, answer: Answered<Found> | undefined
   refuseOtherArchiving(situation);
   const found = answer.value;
   const [foreign] = linesOf(found, 'foreign');
-  if (foreign !== undefined) refuse(`PostgreSQL on ${host.name} cannot be taken over, because ${foreign.join(' ')}`);
+  if (foreign !== undefined)
+    refuse(
+      `PostgreSQL on ${host.name} cannot be taken over, because ${foreign.join(' ')}. Assign the role to another host, and move the data there with pg_dump`,
+    );
   const configured = existingCluster(situation, found);
   const existing = configured ?? unconfiguredCluster(situation, found);
   const mayBeEmpty = appliedOn.length === 0 || params.replace.includes(host.name);
@@ -112,11 +136,19 @@ export function decide(situation: Situation, answer: Answered<Found> | undefined
   if (isRhel && situation.backups !== undefined)
     refuse(`${host.name} is of the RHEL family, where ${use} cannot use the site's \`backups\`: ${OPT_OUT}`);
   if (isRhel) refuseUnsupportedOnRhel(host, params, target !== undefined);
-  if (existing !== undefined) refuseTakeOver(situation, { ...existing, data: (target ?? existing).data }, has);
+  if (existing !== undefined) refuseTakeOver(situation, existing, has);
+  if (existing !== undefined && target === undefined) refuseUnmovedData(situation, existing, found);
+  const { port = cluster.port } = params;
+  // An upgrade connects to the old server before it writes any settings.
+  if (port !== cluster.port && target !== undefined)
+    refuse(`${use} cannot change \`port\` and \`version\` at once. Apply the new port first, and then upgrade`);
   const hbaFile = factOf('hba_file')?.[2] || `${isRhel ? cluster.data : configOf(cluster)}/pg_hba.conf`;
   const listens = factOf('listen_addresses')?.[2]?.split(',') ?? [];
   return {
     ...(target ?? cluster),
+    port,
+    setsPort: port !== cluster.port || has('port-by-role'),
+    ...(port !== cluster.port && { previousPort: cluster.port }),
     upgradeFrom: target === undefined ? null : cluster,
     hbaFile: target === undefined ? hbaFile : `${configOf(target)}/pg_hba.conf`,
     isTuned: params.tune ?? (configured === undefined || has('tuned')),

@@ -26,4 +26,6 @@ if [ -e $data/standby.signal ]; then echo "standby $version main"; fi
 if grep -qs '^# tuned' $data/conf.d/zz-rolecall.conf; then echo "tuned $version main"; fi
 if [ -e $data/conf.d/zz-rolecall-restart.conf ]; then echo "restart-file $version main"; fi
 if grep -qs '^listen_addresses' $data/conf.d/zz-rolecall-restart.conf; then echo "listens-by-role $version main"; fi
+if grep -qs '^port' $data/conf.d/zz-rolecall-restart.conf; then echo "port-by-role $version main"; fi
+if grep -qs '^port ' $data/postgresql.auto.conf; then echo "port-altered $version main"; fi
 for name in listen_addresses hba_file; do echo "$name $version main $(setting $name | tr -d ' ')"; done

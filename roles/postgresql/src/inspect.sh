@@ -32,6 +32,8 @@ if command -v pg_lsclusters >/dev/null; then
     if grep -qs '^# tuned' "$config/conf.d/zz-rolecall.conf"; then echo "tuned $version $name"; fi
     if [ -e "$config/conf.d/zz-rolecall-restart.conf" ]; then echo "restart-file $version $name"; fi
     if grep -qs '^listen_addresses' "$config/conf.d/zz-rolecall-restart.conf"; then echo "listens-by-role $version $name"; fi
+    if grep -qs '^port' "$config/conf.d/zz-rolecall-restart.conf"; then echo "port-by-role $version $name"; fi
+    if grep -qs '^port ' "$data/postgresql.auto.conf"; then echo "port-altered $version $name"; fi
     for setting in listen_addresses archive_command archive_library hba_file; do
       value=$("/usr/lib/postgresql/$version/bin/postgres" -C "$setting" --config-file="$config/postgresql.conf" 2>/dev/null)
       # An archive command may contain credentials.
@@ -45,6 +47,8 @@ if command -v pg_lsclusters >/dev/null; then
   done <<<"$clusters"
 fi
 if [ ${#known[@]} = 0 ] && pgrep -x postgres >/dev/null; then echo "foreign it is not one of Debian's clusters"; fi
+
+if [ -n "$1" ] && find "$1/" -mindepth 1 -maxdepth 1 ! -name lost+found 2>/dev/null | grep -q .; then echo occupied; fi
 
 # A reinstalled system has lost /etc/postgresql, but may still have the data disk.
 for data in ${1:-/var/lib/postgresql/[0-9]*/$2}; do

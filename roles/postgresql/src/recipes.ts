@@ -210,14 +210,21 @@ function restoreSteps(context: Context, isDrill: boolean): readonly Step[] {
   ];
 }
 
-export const restore = (context: Context): Recipe =>
-  withManifest(context, {
+export function restore(context: Context): Recipe {
+  const { previousPort } = context.decided;
+  // The restore would take the server for stopped, and not archive its latest changes.
+  if (previousPort !== undefined)
+    refuse(
+      `${context.use} still has the port ${previousPort}. Restore it with that \`port\`, and change it afterwards`,
+    );
+  return withManifest(context, {
     steps: restoreSteps(context, false),
     notes: [
       ...restoreNotes(context),
       'backups exclude /etc/postgresql, so hand-made settings and access rules are not restored',
     ],
   });
+}
 
 export const drill = (context: Context): Recipe =>
   withManifest(context, {

@@ -79,6 +79,7 @@ function serverResources(server: Server): readonly Declared[] {
     }),
   ];
   const verify = task(server, 'verify-settings', `${lines.restart.length + lines.reload.length}`);
+  const closedPort = decided.previousPort ?? (params.settings.listen_addresses === '' ? decided.port : undefined);
   // A server with archive_mode and no archive_command would keep its WAL forever.
   const action = hasBackups(server) ? 'try-restart' : 'try-reload-or-restart';
   return [
@@ -96,7 +97,7 @@ function serverResources(server: Server): readonly Declared[] {
       reloadOn,
       // Restoring pg_hba.conf could let a removed client back in.
       undoFailedRestart: { unlessChanged: [decided.data, createHash('sha256').update(rules).digest('hex')] },
-      ...(params.settings.listen_addresses === '' && { mayStop: [`tcp/${decided.port}`] }),
+      ...(closedPort !== undefined && { mayStop: [`tcp/${closedPort}`] }),
     }),
     ...liveSettingsResources(server),
     command('check that the settings are in effect', { argv: verify, unless: verify }),

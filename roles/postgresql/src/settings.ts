@@ -19,7 +19,7 @@ const NEEDS_RESTART = new Set(
   io_max_concurrency io_method jit_provider listen_addresses logging_collector max_active_replication_origins
   max_connections max_files_per_process max_locks_per_transaction max_logical_replication_workers max_notify_queue_pages
   max_pred_locks_per_transaction max_prepared_transactions max_replication_slots max_wal_senders max_worker_processes
-  min_dynamic_shared_memory multixact_member_buffers multixact_offset_buffers notify_buffers old_snapshot_threshold
+  min_dynamic_shared_memory multixact_member_buffers multixact_offset_buffers notify_buffers old_snapshot_threshold port
   reserved_connections serializable_buffers shared_buffers shared_memory_type shared_preload_libraries
   subtransaction_buffers superuser_reserved_connections track_activity_query_size track_commit_timestamp
   transaction_buffers unix_socket_directories unix_socket_group unix_socket_permissions wal_buffers
@@ -62,6 +62,7 @@ export function settingsOf(server: Server, memoryBytes: number | undefined): Set
   return {
     ...(memoryBytes !== undefined && tunedSettings(memoryBytes, Number(params.settings.max_connections) || 100)),
     ...(hasClients(params) && !decided.isReachable && { listen_addresses: '*' }),
+    ...(decided.setsPort && { port: decided.port }),
     ...(archives && archiveSettings(server)),
     ...params.settings,
   };

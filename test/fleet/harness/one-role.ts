@@ -1,7 +1,8 @@
+import type { LabHost } from '../../lab/lab.ts';
 import type { CommandResult } from '../../lab/machine/command.ts';
 import { ANY_ROLE_SITE, withRole } from './any-role.ts';
 import { succeed } from './commands.ts';
-import type { Fleet } from './fleet.ts';
+import { type Fleet, out } from './fleet.ts';
 
 export const LONG_MS = 1_800_000;
 /** Matches the output of an apply that changed anything. */
@@ -24,6 +25,13 @@ export async function failureOf(fleet: Fleet, ...args: readonly string[]): Promi
 
 /** Returns the ID of the run in the output of an apply. */
 export const runIn = (output: string): string => /^run (\S+) /m.exec(output)?.[1] ?? '';
+
+/** Runs the command that a message quotes as `run "…" on the host`. */
+export async function followAdvice(host: LabHost, message: string): Promise<void> {
+  const [, advice] = /run "([^"]+)" on the host/.exec(message) ?? [];
+  if (advice === undefined) throw new Error(`no command to run on the host in:\n${message}`);
+  await out(host, 'sh', '-c', advice);
+}
 
 /** Returns builders for the commands of a site with one role on host-1. */
 export const commandsFor = (role: string) => ({

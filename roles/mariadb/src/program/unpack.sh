@@ -103,8 +103,11 @@ check_volume() {
   done
   while read -r target options; do
     [[ $real/ == "$target"/* && ,$options, != *,noauto,* ]] || continue
-    mountpoint -q "$target" || refuse "$target is not mounted. Mount it, or remove it from /etc/fstab."
-  done < <(findmnt --fstab --raw --noheadings --output TARGET,OPTIONS)
+    mountpoint -q "$target" || refuse "$target is not mounted. Mount it, or remove its mount unit or its line in /etc/fstab."
+  done < <(
+    unit_volumes
+    findmnt --fstab --raw --noheadings --output TARGET,OPTIONS
+  )
 }
 
 check_directories() {

@@ -77,11 +77,10 @@ export const subject: Subject = {
   },
   refusals: {
     data: { a: '/var/lib/mysql', b: '/srv/mysql', message: /has the data directory \/var\/lib\/mysql/ },
-    port: { a: 3306, b: 3307, message: /has the port 3306/ },
     'settings/lower_case_table_names': { a: undefined, b: 1, message: /would hide Legacy/ },
     'settings/innodb_data_home_dir': { a: undefined, b: '/srv/innodb', message: /move them to \/srv\/innodb/ },
   },
-  reasons: RECIPE_REASONS,
+  reasons: { ...RECIPE_REASONS, port: 'The client here has a fixed port. mariadb-changes.long.test.ts covers it.' },
   freeForm: 'settings',
   pairs: [
     ['settings/log_bin', 'settings/binlog_format'],

@@ -144,11 +144,14 @@ export const subject: Subject = {
     version: { a: undefined, b: 13, message: /cannot be downgraded to 13/ },
     cluster: { a: 'main', b: 'other', message: /h1 has the data of postgresql/ },
     data: { a: undefined, b: '/srv/pg', message: /has the data directory/ },
-    port: { a: 5432, b: 5433, message: /has the port 5432/ },
     'databases/legacy/encoding': { a: 'UTF8', b: 'LATIN1', message: /has the encoding UTF8/ },
     'databases/legacy/locale': { a: 'C', b: 'C.UTF-8', message: /has the locale C,/ },
   },
-  reasons: { ...RECIPE_REASONS, upgrading: 'Only the recipe upgrade sets it.' },
+  reasons: {
+    ...RECIPE_REASONS,
+    upgrading: 'Only the recipe upgrade sets it.',
+    port: 'The client here has a fixed port. postgresql-changes.long.test.ts covers it.',
+  },
   freeForm: 'settings',
   pairs: [
     ['tune', 'settings/max_connections'],
