@@ -254,6 +254,7 @@ export const RULES: { readonly [Method in ApiMethod]?: Rule | readonly Rule[] } 
     rule(ADMINS, { name: 'prod/other', value: 'YQ==' }),
     rule([...ADMINS, 'staging-admin'], { name: 'staging/other', value: 'YQ==' }),
   ],
+  'secrets.revert': rule(ADMINS, { name: 'prod/other', to: 1 }),
   'secrets.show': rule(ADMINS, { name: 'prod/password' }),
   'secrets.remove': rule(ADMINS, { name: 'prod/other' }),
   'secrets.writeOnly': rule(ADMINS),

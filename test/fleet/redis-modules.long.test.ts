@@ -23,6 +23,7 @@ redis-cli -n 20 tally.add visits`;
 
 const REDIS_8 = '6:8.8.0-1rl1';
 const PIN = '/etc/apt/preferences.d/redis';
+const ROLE_PIN = '/etc/apt/preferences.d/zz-rolecall-redis';
 
 let redis: RedisFleet;
 let fleet: Fleet;
@@ -78,11 +79,11 @@ test('a stopped server keeps its module and databases, and new replicas get both
   nothingChanged(await applySite(fleet, SITE));
 }, 600_000);
 
-test('patching holds back a major upgrade', async () => {
-  await out(fleet.host('db-2'), 'mv', PIN, '/root/pin');
+test('patching holds back a major upgrade, even without any pin', async () => {
+  await out(fleet.host('db-2'), 'mv', PIN, ROLE_PIN, '/root');
   const patch = ['patch', 'host ~ "db-2"', '--no-refresh', '--check', '--diff'];
   const { stdout, stderr } = await fleet.cli(patch, SLOW);
-  await out(fleet.host('db-2'), 'mv', '/root/pin', PIN);
+  await out(fleet.host('db-2'), 'mv', '/root/redis', '/root/zz-rolecall-redis', '/etc/apt/preferences.d');
   expect(`${stdout}${stderr}`).toContain('apt would upgrade Redis on db-2 from 7.0 to 8.8');
   expect(`${stdout}${stderr}`).toMatch(/held back \(pinned or excluded.*redis-server/);
 });

@@ -55,6 +55,7 @@ import {
   IS_ADOPTED_PROGRAM,
   MEMBER_PROGRAMS,
   PASSWORD_CHECK_PROGRAM,
+  REPLICATED_PASSWORD_CHECK_PROGRAM,
   settingsCheckScript,
   startScript,
   usersCheckScript,
@@ -79,11 +80,12 @@ export const task = (engine: Engine, name: Query | Action, ...args: readonly str
 export function memberProgram(host: Host, peers: readonly Host[], given: Settled): readonly Declared[] {
   const { engine } = given;
   const rename = renamer(engine);
+  const checkPasswords = peers.length > 1 ? REPLICATED_PASSWORD_CHECK_PROGRAM : PASSWORD_CHECK_PROGRAM;
   return [
     file(rename(PASSWORDS), {
       content: passwords(given),
       mode: 0o600,
-      validate: ['sh', '-c', PASSWORD_CHECK_PROGRAM, 'sh', '{}'],
+      validate: ['sh', '-c', checkPasswords, 'sh', '{}', rename(USERS)],
     }),
     directory(FOLDER),
     file(rename(MEMBER_SETTINGS), { content: memberSettings(host, peers, given) }),

@@ -15,16 +15,34 @@ import {
 } from '@rolecall/roles';
 import { ENGINES, type Engine, minPackageVersion, renamer } from './engines.ts';
 import type { Params } from './params.ts';
-import { DEBIAN_SCRIPTS, hasUnitAliasScript, type PackageScripts, RHEL_SCRIPTS } from './programs.ts';
+import { DEBIAN_SCRIPTS, hasUnitAliasScript, type PackageScripts, pinScript, RHEL_SCRIPTS } from './programs.ts';
 
 /** Describes how a family of distributions packages the server. */
 export interface Packaging {
   readonly scripts: PackageScripts;
   minimum(engine: Engine): string;
   resources(host: Host, params: Params): readonly Declared[];
+  /** Keeps the package manager on the installed major version. */
+  pin(engine: Engine): readonly Declared[];
+}
+
+/** The version is only known once apt has run, so a command writes the pin. Removing the link lifts it. */
+function aptPin(engine: Engine): readonly Declared[] {
+  const target = `/var/lib/misc/rolecall-${engine}.pin`;
+  const task = (name: string) => ['sh', '-c', pinScript(engine), 'pin', name, target];
+  return [
+    command(`pin the major version of ${ENGINES[engine].title}`, {
+      argv: task('write'),
+      unless: task('check'),
+      onInterrupted: 'rerun',
+    }),
+    // apt uses the first pin that matches, so the user's own take precedence.
+    link(`/etc/apt/preferences.d/zz-rolecall-${engine}`, { target }),
+  ];
 }
 
 export const DEBIAN: Packaging = {
+  pin: aptPin,
   scripts: DEBIAN_SCRIPTS,
   minimum: minPackageVersion,
   resources: (_host, { engine }) => [
@@ -75,6 +93,6 @@ function rhelResources(host: Host, { engine, metrics, port, sentinel }: Params):
   ];
 }
 
-const RHEL: Packaging = { scripts: RHEL_SCRIPTS, minimum: oldestMajor, resources: rhelResources };
+const RHEL: Packaging = { scripts: RHEL_SCRIPTS, minimum: oldestMajor, resources: rhelResources, pin: () => [] };
 
 export const packagingOn = (host: Host): Packaging => byFamily(host, { debian: DEBIAN, rhel: RHEL });

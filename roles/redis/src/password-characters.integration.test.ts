@@ -1,5 +1,8 @@
 import { spawnSync } from 'node:child_process';
-import { PASSWORD_CHECK_PROGRAM } from './programs.ts';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { PASSWORD_CHECK_PROGRAM, REPLICATED_PASSWORD_CHECK_PROGRAM } from './programs.ts';
 
 /** Validates a password, and returns the exit status and stderr. */
 const validate = (password: string, category: 'own' | 'user' = 'own') => {
@@ -32,4 +35,18 @@ test.each(['Blue-Moon_42', '#!$%&()*+,./:;<=>?@[]^`{|}~', 'mäßig-€'])('accep
 test('allows quotes in the passwords of additional users', () => {
   expect(validate(`a"b'c\\d`, 'user')).toEqual([0, '']);
   expect(validate('a b', 'user')).toMatchObject([1, expect.stringContaining('whitespace')]);
+});
+
+test.each([
+  ['', 0],
+  ['user default on >old >new ~* +@all\n', 0],
+  ['user default on >old ~* +@all\nuser worker on >new\n', 1],
+])('a replicated member switches only to a password that it accepts: %j', (acl, status) => {
+  const cwd = mkdtempSync(join(tmpdir(), 'redis-password-'));
+  writeFileSync(join(cwd, 'acl'), acl);
+  writeFileSync(join(cwd, 'passwords'), 'redis/password\town\tnew\t.\n');
+  const args = ['-c', REPLICATED_PASSWORD_CHECK_PROGRAM, 'sh', 'passwords', 'acl'];
+  const result = spawnSync('sh', args, { cwd, encoding: 'utf8' });
+  rmSync(cwd, { recursive: true });
+  expect([result.status, result.stderr.includes('secrets revert redis/password')]).toEqual([status, status === 1]);
 });

@@ -1,4 +1,4 @@
-import { hostProgram, programText, rhelScript, shellScript } from '@rolecall/roles';
+import { hostProgram, programText, rhelScript, shellScript, withLocationCheck } from '@rolecall/roles';
 import { ENGINES, type Engine } from './engines.ts';
 import type { MemberProgram } from './host/types.ts';
 
@@ -25,7 +25,7 @@ const DATA = [
   ...COMMON,
   programText(new URL('./shell/modules.sh', import.meta.url)),
   programText(new URL('./shell/load.sh', import.meta.url)),
-  programText(new URL('./shell/restore.sh', import.meta.url)),
+  withLocationCheck(programText(new URL('./shell/restore.sh', import.meta.url))),
   programText(new URL('./shell/data.sh', import.meta.url)),
 ];
 const TRIAL_SERVER = programText(new URL('./shell/trial-server.sh', import.meta.url));
@@ -50,8 +50,10 @@ const packageScripts = (packageQueries: string, upgradeCheck: string) => ({
 /** The scripts that depend on the package manager. */
 export type PackageScripts = ReturnType<typeof packageScripts>;
 
+const DEBIAN_QUERIES = programText(new URL('./shell/packages-debian.sh', import.meta.url));
+
 export const DEBIAN_SCRIPTS = packageScripts(
-  programText(new URL('./shell/packages-debian.sh', import.meta.url)),
+  DEBIAN_QUERIES,
   programText(new URL('./shell/upgrade.sh', import.meta.url)),
 );
 export const RHEL_SCRIPTS = packageScripts(
@@ -59,6 +61,8 @@ export const RHEL_SCRIPTS = packageScripts(
   programText(new URL('./shell/upgrade-rhel.sh', import.meta.url)),
 );
 
+/** Writes apt's pin for the installed major version. */
+export const pinScript = script(DEBIAN_QUERIES, programText(new URL('./shell/pin.sh', import.meta.url)));
 /** Sends a command to a server or sentinel. */
 export const askScript = script(programText(new URL('./shell/ask.sh', import.meta.url)));
 /** Creates and verifies a backup. */
@@ -96,3 +100,9 @@ export const IS_ADOPTED_PROGRAM = programText(new URL('./shell/is-adopted.sh', i
 export const BACKLOG_CHECK_PROGRAM = programText(new URL('./shell/backlog.sh', import.meta.url));
 /** Checks that the files of Redis and Sentinel can store the site's passwords. */
 export const PASSWORD_CHECK_PROGRAM = programText(new URL('./shell/password-characters.sh', import.meta.url));
+/** Checks that, and that a member of a replicated cluster already accepts the site's password. */
+export const REPLICATED_PASSWORD_CHECK_PROGRAM = shellScript(
+  'set -e',
+  PASSWORD_CHECK_PROGRAM,
+  new URL('./shell/password-accepted.sh', import.meta.url),
+);

@@ -26,7 +26,7 @@ type Context = HostContext<Params>;
 /** `apt-cache policy` reads all package lists, which is slow on a small host. */
 const SETUP_TIMEOUT_MS = 45_000;
 /** Each of the four requests may take 5 s. */
-const TLS_TIMEOUT_MS = 30_000;
+const SCRIPT_TIMEOUT_MS = 30_000;
 
 interface Setup {
   readonly found: Found;
@@ -53,14 +53,25 @@ const REQUESTS: { readonly [Name in keyof Replies]: Request<Replies[Name]> } = {
   databases: { to: 'server', words: ['CONFIG', 'GET', 'databases'], parse: readDatabases },
 };
 
-/** The agent sends these requests itself, without starting a process. Its client does not support TLS. */
+/**
+ * The agent's own client does not support TLS, and logs in with the site's password. A single member can switch to a new
+ * password in one restart, so it is asked with the one that it has.
+ */
+const needsScript = ({ params, peers, record }: Context): boolean =>
+  params.tls || (peers.length === 1 && record?.formed === true);
+
+/** The agent sends these requests itself, without starting a process. */
 const inPlaintext =
   <T>({ to, words, parse }: Request<T>) =>
-  ({ params: { tls, port, sentinel, password } }: Context): Asked<T> | null =>
-    tls ? null : ask.redis(words, { port: to === 'server' ? port : sentinel.port, password, parse });
+  (context: Context): Asked<T> | null => {
+    if (needsScript(context)) return null;
+    const { port, sentinel, password } = context.params;
+    return ask.redis(words, { port: to === 'server' ? port : sentinel.port, password, parse });
+  };
 
-function overTls({ params: { engine, tls } }: Context): Asked<Batch<Replies>> | null {
-  if (!tls) return null;
+function byScript(context: Context): Asked<Batch<Replies>> | null {
+  if (!needsScript(context)) return null;
+  const { engine } = context.params;
   const part = <T>({ to, words, parse }: Request<T>): Part<T> => ({
     argv: ['sh', '-c', queryScript(engine), 'query', to, ...words],
     parse: (output) => parse(replyFromCli(output, words[0] === 'INFO')),
@@ -68,7 +79,7 @@ function overTls({ params: { engine, tls } }: Context): Asked<Batch<Replies>> | 
   const { primary, watched, server, databases } = REQUESTS;
   return askBatch<Replies>(
     { primary: part(primary), watched: part(watched), server: part(server), databases: part(databases) },
-    { group: engine, timeoutMs: TLS_TIMEOUT_MS },
+    { group: engine, timeoutMs: SCRIPT_TIMEOUT_MS },
   );
 }
 
@@ -96,20 +107,20 @@ export const QUERIES = {
   watched: inPlaintext(REQUESTS.watched),
   server: inPlaintext(REQUESTS.server),
   databases: inPlaintext(REQUESTS.databases),
-  overTls,
+  byScript,
   setup,
   limit: ({ params: { engine, maxMemory } }: Context): Asked<number> | null =>
     maxMemory === undefined ? ask.file(renamer(engine)(MEMBER_SETTINGS), { parse: readLimit }) : null,
 };
 
-type Results = Replies & { readonly overTls: Batch<Replies>; readonly setup: Batch<Setup>; readonly limit: number };
+type Results = Replies & { readonly byScript: Batch<Replies>; readonly setup: Batch<Setup>; readonly limit: number };
 
 /** Unpacks the batches in the results of `QUERIES`. */
 export const observedFrom = (answers: { readonly [Name in keyof Results]: Answers<Results[Name]> }): Observed => ({
-  primary: { ...answers.primary, ...answersTo(answers.overTls, 'primary') },
-  watched: { ...answers.watched, ...answersTo(answers.overTls, 'watched') },
-  server: { ...answers.server, ...answersTo(answers.overTls, 'server') },
-  databases: { ...answers.databases, ...answersTo(answers.overTls, 'databases') },
+  primary: { ...answers.primary, ...answersTo(answers.byScript, 'primary') },
+  watched: { ...answers.watched, ...answersTo(answers.byScript, 'watched') },
+  server: { ...answers.server, ...answersTo(answers.byScript, 'server') },
+  databases: { ...answers.databases, ...answersTo(answers.byScript, 'databases') },
   found: answersTo(answers.setup, 'found'),
   installation: answersTo(answers.setup, 'installation'),
   limit: answers.limit,

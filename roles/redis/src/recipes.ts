@@ -64,7 +64,10 @@ const settle = (engine: Engine, staying: readonly Host[]): readonly Step[] => [
 
 function requireOthers(staying: readonly Host[], action: string): readonly Host[] {
   if (staying.length > 1) return staying;
-  throw new RoleError('bad_params', `a standalone Redis cannot be ${action}, because it has no replica to take over`);
+  throw new RoleError(
+    'bad_params',
+    `a standalone Redis cannot be ${action}, because it has no replica to take over. Restore a backup on the new host instead`,
+  );
 }
 
 /** Moves a member. The new one has all data before the old one is removed. */

@@ -170,8 +170,8 @@ describe('redis role', () => {
       expect(service?.restartOn).not.toContain('certificate:/etc/redis-tls/member.crt');
     }
     const asked = call({ call: 'observe', ...cluster, params: secured, host: 'db-2' }) as Record<string, unknown>;
-    expect(Object.keys(asked).sort()).toEqual(['overTls', 'setup']);
-    expect(asked.overTls).toMatchObject({ ask: 'command', group: 'redis' });
+    expect(Object.keys(asked).sort()).toEqual(['byScript', 'setup']);
+    expect(asked.byScript).toMatchObject({ ask: 'command', group: 'redis' });
     expect(found(resources('db-2'), 'file:/etc/redis/redis.conf')?.keys).not.toHaveProperty('tls-port');
   });
 

@@ -132,6 +132,7 @@ function resources({
   if (isDrill(given)) return tools;
   return [
     ...tools,
+    ...packaging.pin(engine),
     ...requireNoExtraModules(params, host, decided),
     addModules(params, decided),
     takeOver(engine, primary, restoring),

@@ -15,7 +15,10 @@ export function withRotatedPasswords(params: Params): Params {
     const alsoAccept = rotationOf(params, account.password)?.alsoAccept;
     if (alsoAccept === undefined) return account;
     if (account.alsoAccept instanceof Secret)
-      refuse(`${account.password.name} cannot be rotated while \`alsoAccept\` is set`, 'bad_params');
+      refuse(
+        `${account.password.name} cannot be rotated while \`alsoAccept\` is set. Remove it and apply first`,
+        'bad_params',
+      );
     return { ...account, alsoAccept };
   };
   return { ...accepting(params), users: params.users.map(accepting) };

@@ -10,6 +10,7 @@ import type { Define } from '../define.ts';
 import { EXIT } from '../exit.ts';
 import { listing } from '../list.ts';
 import { openClient } from '../open.ts';
+import { wholeNumber } from '../options/whole-number.ts';
 import { defineRotation } from '../rotate-secrets.ts';
 import { printable } from '../views/printable.ts';
 import { table } from '../views/table.ts';
@@ -20,7 +21,7 @@ const MAX_BYTES = 32 * 1024;
 /** The most that trimming can remove: a byte order mark and a CRLF. */
 const MAX_TRIMMED_BYTES = 5;
 
-/** `controller secrets set NAME < FILE`, `list`, `show NAME`, `write-only`, `remove NAME`. */
+/** `controller secrets set NAME < FILE`, `revert NAME`, `list`, `show NAME`, `write-only`, `remove NAME`. */
 export const define: Define = (command, context) => {
   command
     .command('set <name>')
@@ -44,6 +45,19 @@ export const define: Define = (command, context) => {
             `it is shorter than ${MIN_REDACTED_LENGTH} characters, so it is not redacted from output and logs`,
           ),
         );
+    });
+  command
+    .command('revert <name>')
+    .description('restore an earlier value without showing it; hosts get it with the next apply')
+    .option('--to <version>', 'the version to restore (default: the previous one)')
+    .option('--force', 'replace it even if backups are encrypted with it')
+    .action(async (name: string, options: { readonly to?: string; readonly force?: boolean }) => {
+      const { version, to } = await openClient(context).call('secrets.revert', {
+        name: name as SecretName,
+        to: options.to === undefined ? undefined : wholeNumber('--to', options.to, 1_000_000),
+        force: options.force,
+      });
+      context.stdout.write(`stored ${name} (version ${version}) with the value of version ${to}\n`);
     });
   for (const listCommand of [
     command,

@@ -9,7 +9,7 @@ import { commit } from '../store/core/commit.ts';
 import { importedSecrets } from '../store/records.ts';
 import type { Parts } from './parts.ts';
 
-type SecretMethod = 'secrets.set' | 'secrets.list' | 'secrets.show' | 'secrets.writeOnly' | 'secrets.remove';
+type SecretMethod = `secrets.${'set' | 'revert' | 'list' | 'show' | 'writeOnly' | 'remove'}`;
 
 /** API methods for secrets. */
 export const secretHandlers = (
@@ -40,6 +40,20 @@ export const secretHandlers = (
         recordAuditEntry(auditEntry(version)),
       ]),
     };
+  },
+  'secrets.revert': async ({ name, to = secrets.current(name).version - 1, force }, { operator }) => {
+    await refuseManagedSecret({ database, externalSecrets }, name, 'set');
+    if (to < 1 || to >= secrets.current(name).version)
+      throw new ControllerError('not_found', `the secret ${name} has no earlier version${to < 1 ? '' : ` ${to}`}`, {
+        hint: 'list the current versions: controller secrets list',
+      });
+    const value = await secrets.valueAt(name, to);
+    if (!force) await protectBackupKey(name, value);
+    const version = await secrets.set(name, value, (added) => [
+      importedSecrets.drop(name),
+      recordAuditEntry({ operator, verb: 'secrets.revert', subject: `${name} (version ${added}, from version ${to})` }),
+    ]);
+    return { version, to };
   },
   'secrets.list': async () =>
     (await currentSecrets(database)).map(({ name, version, at }) => ({ name: name as SecretName, version, at })),

@@ -30,6 +30,12 @@ export const controllerRoutes = {
     z.strictObject({ name: SecretName, value: z.base64().max(262_144), force: z.boolean().optional() }),
     z.strictObject({ version: z.int() }),
   ),
+  /** Stores the value of an earlier version as a new version. `to` defaults to the one before the current version. */
+  'secrets.revert': answers(
+    'admin',
+    z.strictObject({ name: SecretName, to: z.int().min(1).optional(), force: z.boolean().optional() }),
+    z.strictObject({ version: z.int(), to: z.int() }),
+  ),
   /** Lists the secrets, without their values. */
   'secrets.list': answers(
     'view',

@@ -21,15 +21,9 @@ check_backup() {
 }
 
 # Data that is restored underneath a missing volume disappears once that is mounted.
-check_location() {
+check_disk() {
   [ -d "$dir" ] || die "the data directory $dir is missing, so nothing was changed: mount its disk, or create it"
-  parent=$(realpath "$dir")
-  while [ -n "$parent" ]; do
-    if findmnt --fstab --mountpoint "$parent" >/dev/null 2>&1 && ! mountpoint -q "$parent"; then
-      die "the disk for $dir is not mounted, so nothing was changed: mount $parent, or remove it from /etc/fstab"
-    fi
-    parent=${parent%/*}
-  done
+  problem=$(check_location "$(realpath "$dir")" 2>&1) || die "the disk for $dir is not mounted, so nothing was changed: $problem"
 }
 
 # The dump and its append-only file are written next to the existing data.
@@ -63,7 +57,7 @@ stage_backup() {
 # Runs every check of a restore, and leaves the existing data and its server alone.
 rehearse() {
   check_backup "$1"
-  check_location
+  check_disk
   staging=$dir/.restoring
   rm -rf "$staging"
   check_space "$1"

@@ -97,10 +97,10 @@ export const subject: Subject = {
     port: { a: SERVER, b: 6380, message: /cannot change port/ },
     'sentinel/port': { a: SENTINEL, b: 26_380, message: /cannot change sentinel port/ },
     tls: { a: false, b: true, message: /cannot change tls/ },
-    password: { a: secret('password'), b: secret('two'), message: /WRONGPASS/ },
     'settings/databases': { a: '32', b: '20', message: /set it to at least 32/ },
   },
   reasons: {
+    password: 'The client here has a fixed password. redis-changes.long.test.ts covers it.',
     minReplicas: 'A single server allows only 0.',
     'sentinel/quorum': 'A single sentinel allows only 1.',
   },

@@ -5,7 +5,12 @@ import { rulesFor } from '../../agents/live-queries/rules.ts';
 import { APPROVING, grantsFor, mayDownloadBlobs, mayNotApprove, missingRight } from '../../auth/operators/access.ts';
 import type { Operator } from '../../auth/operators/operators.ts';
 
-const SINGLE_SECRET_METHODS: ReadonlySet<string> = new Set(['secrets.set', 'secrets.show', 'secrets.remove']);
+const SINGLE_SECRET_METHODS: ReadonlySet<string> = new Set([
+  'secrets.set',
+  'secrets.revert',
+  'secrets.show',
+  'secrets.remove',
+]);
 
 /**
  * Returns the grants that allow a call with this input. Each may be limited to some hosts.

@@ -252,6 +252,7 @@ export const HOST_LIMITS: { readonly [V in ApiMethod]?: HostLimit<V> } = {
   // Secrets are limited by name, in `grantsForCall` and `filterOutput`.
   'secrets.list': unscoped,
   'secrets.set': unscoped,
+  'secrets.revert': unscoped,
   'secrets.show': unscoped,
   'secrets.writeOnly': fleetWide,
   'secrets.remove': unscoped,

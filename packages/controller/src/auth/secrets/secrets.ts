@@ -128,12 +128,13 @@ export class Secrets implements SecretSealer {
     const values = versions.map(async ({ name, version }) => ({
       name,
       version,
-      value: await this.#open(name, version),
+      value: await this.valueAt(name, version),
     }));
     return this.#seal(host, await Promise.all(values));
   }
 
-  async #open(name: string, version: number): Promise<string> {
+  /** @throws ControllerError `unknown_secret` if that version was removed */
+  async valueAt(name: string, version: number): Promise<string> {
     const current = this.#current.get(name);
     if (current?.version === version) return current.value;
     const ciphertext = await ciphertextOf(this.#database, name, version);

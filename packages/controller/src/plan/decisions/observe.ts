@@ -1,4 +1,4 @@
-import type { Answer, Ask, HostName } from '@rolecall/protocol';
+import { type Answer, type Ask, type HostName, secretsIn } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import { askHost } from '../../agents/hub/ask-host.ts';
 import type { Services } from '../../contract/services.ts';
@@ -28,12 +28,12 @@ export async function observe(services: Services, evaluator: Evaluator, context:
           name,
           asks.map(([, ask]) => ask),
         );
-        for (const [i, [observation]] of asks.entries()) {
+        for (const [i, [observation, ask]] of asks.entries()) {
           const answer = results[i];
           if (answer === undefined) continue;
           if (answer.is === 'unknown' && isPrivateAnswer(answer) && services.unapproved?.covers(name))
             throw new ControllerError(UNAPPROVED, `unknown until approval: ${answer.reason.slice(0, 800)}`);
-          if (answer.is === 'unknown') throw notObserved(context.use, observation, name, answer.reason);
+          if (answer.is === 'unknown') throw notObserved(context.use, [observation, ask], name, answer.reason);
           answers[observation] ??= {};
           answers[observation][name] = answer;
         }
@@ -63,10 +63,13 @@ async function askMember(
   return reasons.map((reason) => (reason === undefined ? answers.shift() : { is: 'absent', reason }));
 }
 
-const CHANGED_PASSWORD =
-  'if you have changed the secret, set it back to the password that the server has. Then pass its name to `controller secrets rotate`, or change it with `alsoAccept`';
+function hintFor(ask: Ask, reason: string): string {
+  const [name] = secretsIn(JSON.stringify(ask));
+  if (name === undefined || !reason.includes('WRONGPASS')) return 'fix the cause, or limit the run to other hosts';
+  return `${name} must be the password that the server has. If you have replaced it, run "controller secrets revert ${name}" and apply. Then change it with "controller secrets rotate ${name}", or with \`alsoAccept\``;
+}
 
-const notObserved = (use: string, observation: string, host: string, reason: string): ControllerError =>
+const notObserved = (use: string, [observation, ask]: readonly [string, Ask], host: string, reason: string) =>
   new ControllerError('not_observed', `query "${observation}" of ${use} failed on ${host}: ${reason}`, {
-    hint: reason.includes('WRONGPASS') ? CHANGED_PASSWORD : 'fix the cause, or limit the run to other hosts',
+    hint: hintFor(ask, reason),
   });

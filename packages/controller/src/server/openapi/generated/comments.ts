@@ -436,6 +436,7 @@ export const COMMENTS: Readonly<Record<string, string>> = {
   "status/output/disk": "The state of the data directory's disk. `full` means that the controller can't store anything.",
   "blobs.missing": "Returns the given hashes whose content the controller does not have.",
   "secrets.set": "Stores a new version of a secret. The value is base64-encoded.",
+  "secrets.revert": "Stores the value of an earlier version as a new version. `to` defaults to the one before the current version.",
   "secrets.list": "Lists the secrets, without their values.",
   "secrets.show": "Returns the current value as base64. Always fails once secrets are write-only.",
   "secrets.writeOnly": "Permanently disables `secrets.show`. This can't be undone through the API.",
