@@ -31,3 +31,10 @@ test('security is turned off only for the modules that the archive has', async (
   expect(await launch()).toMatch(/http\.ssl\.enabled=false .*transport\.ssl\.enabled=false/);
   expect(await launch('admin')).toBe('\n');
 });
+
+test("the server finds the native libraries of OpenSearch's k-NN plugin", async () => {
+  const libraries = async () => (await node.member('launch', 'printenv', 'LD_LIBRARY_PATH')).stdout;
+  expect(await libraries()).not.toContain('knn');
+  mkdirSync(at('home/plugins/opensearch-knn/lib'), { recursive: true });
+  expect(await libraries()).toContain(at('home/plugins/opensearch-knn/lib'));
+});

@@ -56,6 +56,9 @@ launch() {
     set -- "$@" -Expack.security.enabled=false -Expack.security.http.ssl.enabled=false -Expack.security.transport.ssl.enabled=false
   fi
   [ -n "$login" ] || [ ! -d "$home/plugins/opensearch-security" ] || set -- "$@" -Eplugins.security.disabled=true
+  # As in OpenSearch's own launcher. Without its native libraries, the first faiss index crashes the server.
+  knn=$home/plugins/opensearch-knn/lib
+  [ ! -d "$knn" ] || export LD_LIBRARY_PATH="${LD_LIBRARY_PATH:+$LD_LIBRARY_PATH:}$knn"
   case "$election:$*" in
     *"-E$initial="*) ;;
     # Not in the settings file, so that adding a node restarts no other. See host/cluster/quorum.ts.

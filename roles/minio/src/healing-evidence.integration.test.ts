@@ -115,6 +115,11 @@ test('the cluster is not healed after a short partition', () => {
   expect(member('is-healed')).toEqual([1, expect.stringContaining('lost their connection')]);
 });
 
+test('the request for the reconnections has the Host header that curl before 7.86 signs', () => {
+  program('curl', `case "$*" in *'-H Host: 127.0.0.1 '*) echo '"reconnectCount":0' ;; *) exit 22 ;; esac`);
+  expect(member('is-healed')).toEqual([0, '']);
+});
+
 test('the timer warns, and scans daily, if the reconnections cannot be read', () => {
   program('curl', 'exit 22');
   rmSync(at('healed.reconnections'));

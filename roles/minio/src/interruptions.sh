@@ -10,10 +10,12 @@ reconnections() {
   url=$(grep -os 'https\?://127\.0\.0\.1:[0-9]*' /etc/minio/mc/config.json | head -n 1)
   reply=
   # In curl's configuration, quotes and backslashes must be escaped.
+  # Before 7.86, curl signs the host without its port, so the Host header must not have one either.
   [ -z "$url" ] || reply=$(
     paste -d : /etc/minio/root-user /etc/minio/root-password | sed -e 's/[\\"]/\\&/g' -e 's/.*/user = "&"/' |
       curl -K - --silent --fail --max-time 10 --noproxy '*' --cacert /etc/minio/certs/CAs/authority.crt \
-        --aws-sigv4 aws:amz:us-east-1:s3 -H "x-amz-content-sha256: $EMPTY_SHA256" "$url/minio/admin/v3/metrics?n=1&types=256"
+        --aws-sigv4 aws:amz:us-east-1:s3 -H 'Host: 127.0.0.1' -H "x-amz-content-sha256: $EMPTY_SHA256" \
+        "$url/minio/admin/v3/metrics?n=1&types=256"
   ) || reply=
   # The total comes before the numbers for each connection.
   printf '%s\n' "$reply" | grep -o '"reconnectCount":[0-9]*' | sed -n '1s/.*://p' | grep . || echo unknown
