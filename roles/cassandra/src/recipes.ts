@@ -145,7 +145,7 @@ export function replace(context: Context & Replacement): Recipe {
   if (staying.length === 0) {
     throw new RoleError(
       'bad_params',
-      'cannot replace the only member of a cluster: there is no other copy of its data',
+      'cannot replace the only member of a cluster: there is no other copy of its data. Restore a backup instead',
     );
   }
   const overrides: Overrides = joining.name === leaving.name ? { rebuilding: true } : {};

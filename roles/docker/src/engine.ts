@@ -67,14 +67,15 @@ function parseSettings(host: Host, file: string, text = '{}'): Settings {
   }
 }
 
-function refuseOtherStorage(host: Host, desired: Settings, actual: Settings): void {
+function refuseOtherStorage(host: Host, desired: Settings, actual: Settings, hasOption: boolean): void {
   const snapshotter = ({ features }: Settings) => (features as Settings | undefined)?.['containerd-snapshotter'];
   const key = STORAGE.find((name) => name in desired && desired[name] !== actual[name]);
   const changesStore = 'features' in desired && snapshotter(desired) !== snapshotter(actual);
   if (key === undefined && !changesStore) return;
   const current = (key === undefined ? snapshotter(actual) : actual[key]) ?? 'the default';
+  const place = key === 'data-root' && hasOption ? 'the option --data-root of dockerd' : '/etc/docker/daemon.json';
   refuse(
-    `Docker on ${host.name} has ${current} for \`${key ?? 'containerd-snapshotter'}\`, and another value would hide its containers and volumes. Omit the setting, or migrate the data on the host first`,
+    `Docker on ${host.name} has ${current} for \`${key ?? 'containerd-snapshotter'}\`, and another value would hide its containers and volumes. Omit the setting. Or stop all containers, docker.socket and docker, migrate the data with its hidden files, put the new value in ${place}, and apply again`,
   );
 }
 
@@ -165,10 +166,13 @@ function engineOf(host: Host, params: Params, lines: readonly string[]): Engine 
   const has = (word: string): boolean => fact(word) !== undefined;
   if (has('foreign')) refuse(`Docker on ${host.name} cannot be taken over, because ${fact('foreign')}`);
   if (has('credential-helper') && Object.keys(params.registries).length > 0)
-    refuse(`root on ${host.name} has a credential helper in ~/.docker/config.json, so \`registries\` would be ignored`);
+    refuse(
+      `root on ${host.name} has a credential helper in ~/.docker/config.json, so \`registries\` would be ignored. Remove credsStore and credHelpers from that file, or omit \`registries\``,
+    );
   const actual = parseSettings(host, 'daemon.json', fact('settings'));
   const dataRoot = fact('data-option') ?? actual['data-root'] ?? '/var/lib/docker';
-  if (has('engine')) refuseOtherStorage(host, params.settings, { ...actual, 'data-root': dataRoot });
+  if (has('engine'))
+    refuseOtherStorage(host, params.settings, { ...actual, 'data-root': dataRoot }, has('data-option'));
   const isOurs = !has('engine') || has('defaults');
   return {
     isVendors: (fact('engine') ?? 'docker.io') !== 'docker.io',

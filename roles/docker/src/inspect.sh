@@ -15,11 +15,11 @@ for package in docker.io docker-ce moby-engine; do
   if is_installed "$package"; then echo "engine $package" && found=yes; fi
 done
 if [ -e /snap/docker ]; then
-  echo 'foreign it is a snap'
+  echo 'foreign it is a snap. Save its volumes and remove it'
 elif is_installed podman-docker; then
-  echo 'foreign podman-docker is installed'
+  echo 'foreign podman-docker is installed. Remove that package'
 elif [ -z "${found:-}" ] && command -v dockerd >/dev/null; then
-  echo 'foreign it is not from a package'
+  echo 'foreign it is not from a package. Stop it, and remove its programs and units'
 fi
 for directory in /usr/{local/,}{lib,libexec}/docker/cli-plugins; do
   if [ -x "$directory/docker-compose" ]; then echo "compose $directory"; fi
@@ -32,7 +32,7 @@ options=$({
 } 2>/dev/null)
 sed -nE 's/.*[ "](--data-root|--graph|-g)[ =]([^ "]+).*/data-option \2/p' <<<"$options"
 if grep -oE -- '--config-file[ =][^ "]+' <<<"$options" | grep -qv '/etc/docker/daemon.json$'; then
-  echo 'foreign it reads another file than /etc/docker/daemon.json'
+  echo 'foreign it reads another file than /etc/docker/daemon.json. Move that file there, remove the option --config-file, and restart Docker'
 fi
 if grep -qE -- '--live-restore(=true)?([ "]|$)' <<<"$options"; then echo live-restore-option; fi
 if [ -e /etc/docker/rolecall-keys ]; then echo "keys $(paste -sd ' ' /etc/docker/rolecall-keys)"; fi

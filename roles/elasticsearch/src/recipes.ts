@@ -181,7 +181,8 @@ export function decommission(context: Context & Leaving): Recipe {
   const { leaving, begun, params } = context;
   const staying = requireOthers(context.staying, 'decommissioned');
   const masters = mastersOf(staying, params).length;
-  if (!staying.some((host) => holdsData(host, params))) refuse('the only data node cannot be decommissioned');
+  if (!staying.some((host) => holdsData(host, params)))
+    refuse('the only data node cannot be decommissioned: add another one first');
   if (isMasterEligible(leaving, params) && masters < MIN_VOTING_NODES) {
     throw new RoleError(
       'bad_params',
@@ -196,5 +197,8 @@ export function decommission(context: Context & Leaving): Recipe {
 
 function requireOthers(staying: readonly Host[], action: string): readonly Host[] {
   if (staying.length > 0) return staying;
-  throw new RoleError('bad_params', `the only node of a cluster cannot be ${action}`);
+  throw new RoleError(
+    'bad_params',
+    `the only node of a cluster cannot be ${action}: add more nodes first, or restore a backup on another host`,
+  );
 }

@@ -109,7 +109,9 @@ function checkOrigin(origins: readonly (readonly [string, Origin])[], cluster: s
       );
     }
     if (found.node !== host) {
-      refuse(`the node on ${host} is called ${found.node}, and a node's name cannot change`);
+      refuse(
+        `the node on ${host} is called ${found.node}, and a node's name cannot change: give the host that name in the site`,
+      );
     }
   }
 }

@@ -45,7 +45,7 @@ export function decide({
 }): Decision {
   for (const [host, path] of valuesByHost(answers.elsewhere)) {
     refuse(
-      `HAProxy on ${host} reads ${path}, but this role writes ${CONFIG}: move the file there, and remove CONFIG from ${DEFAULTS}`,
+      `HAProxy on ${host} reads ${path}, but this role writes ${CONFIG}: move the file there, remove CONFIG from ${DEFAULTS}, and run "systemctl restart haproxy" on the host`,
     );
   }
   const shipped = new Set(valuesByHost(answers.shipped).map(([host]) => host));

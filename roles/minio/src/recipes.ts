@@ -68,7 +68,10 @@ export function replace({
   begun,
 }: RecipeContext<Params, Decision> & Replacement): Recipe {
   if (staying.length === 0) {
-    throw new RoleError('bad_params', 'cannot replace the only MinIO host: there is no other copy of its data');
+    throw new RoleError(
+      'bad_params',
+      'cannot replace the only MinIO host: there is no other copy of its data. Restore a backup instead',
+    );
   }
   const { name } = leaving;
   return {

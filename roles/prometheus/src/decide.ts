@@ -1,7 +1,7 @@
 import { type Answered, type Answers, argsIn, flagIn, type Host, type RawAnswers, refuse } from '@rolecall/roles';
 import { settingsFor } from './flags.ts';
 import type { Params } from './params.ts';
-import { CONFIG, DEFAULTS } from './paths.ts';
+import { CONFIG, DEFAULTS, OWN_UNIT } from './paths.ts';
 import { type Found, MARK, readFound, refuseDropping } from './take-over.ts';
 import { targetsByJob } from './targets.ts';
 
@@ -68,15 +68,18 @@ const valueIn = <T>(answer: Answered<T> | undefined): T | undefined =>
  */
 function refuseOtherStart(host: string, start: CustomExecStart | undefined, args: readonly string[]): void {
   if (start !== undefined) {
+    // A whole unit is invalid without ExecStart. The apply would not restart a server whose flags are already in place.
+    const removal = start.path === OWN_UNIT ? 'delete that unit' : 'remove its ExecStart lines';
     refuse(
       `${start.path} on ${host} overrides how Prometheus starts, but this role uses the unit from Debian's package: ` +
-        `move its flags to ARGS in ${DEFAULTS}, make prometheus the owner of its data, and remove ${start.line.split('=', 1)} from it`,
+        `move its flags to ARGS in ${DEFAULTS}, make prometheus the owner of its data, ${removal}, ` +
+        'and run "systemctl stop prometheus && systemctl daemon-reload" on the host',
     );
   }
   const config = flagIn(args, 'config.file') ?? CONFIG;
   if (config !== CONFIG) {
     refuse(
-      `Prometheus on ${host} reads ${config}, but this role writes ${CONFIG}: move the file there, and remove --config.file from ${DEFAULTS}`,
+      `Prometheus on ${host} reads ${config}, but this role writes ${CONFIG}: move the file there, remove --config.file from ${DEFAULTS}, and run "systemctl restart prometheus" on the host`,
     );
   }
 }

@@ -35,7 +35,9 @@ export const queryNtpClients = ({ host }: { readonly host: Host }) =>
 function refusal({ runs, lines, failed }: Serves, { program }: Params): string | undefined {
   if (failed !== undefined) return `could not be checked for time clients: ${failed}`;
   if (runs !== undefined) {
-    return `runs ${runs}, which conflicts with ${program} and may be serving time to other hosts: check its clients, then run "apt-get remove ${runs}"`;
+    // serves.sh prints the name of the process if it finds no Debian package.
+    const advice = runs === 'ntpd' ? 'stop and disable it' : `run "apt-get remove ${runs}" on the host`;
+    return `runs ${runs}, which conflicts with ${program} and may be serving time to other hosts: check its clients, then ${advice}`;
   }
   const allowed = lines.find((line) => line.startsWith('allow'));
   if (program === 'chrony' || allowed === undefined) return undefined;

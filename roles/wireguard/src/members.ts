@@ -61,6 +61,10 @@ function checkAddresses({ subnet, network, peers }: Params, members: readonly Me
   }
 }
 
+/** wg-quick cannot take an interface down once its file is gone. */
+const removalHint = (name: string): string =>
+  `Take ${name} down for good (with wg-quick, run "systemctl disable --now wg-quick@${name}" on the host) and then move its configuration away`;
+
 /** Collects the public keys. An offline host keeps the key that its peers have, so that its tunnels stay up. */
 export function decide(params: Params, hosts: readonly NetworkedHost[], answers: Answers<Found>): Decision {
   const found = new Map(valuesByHost(answers));
@@ -76,7 +80,7 @@ export function decide(params: Params, hosts: readonly NetworkedHost[], answers:
     const foreign = lineOf('foreign')?.join(' ');
     if (foreign !== undefined)
       refuse(
-        `cannot set up WireGuard on ${host.name}, because ${foreign}. Remove it, or choose another \`interface\` and \`port\``,
+        `cannot set up WireGuard on ${host.name}, because ${foreign}. ${removalHint(params.interface)}, or choose another \`interface\` and \`port\``,
       );
     return {
       name: host.name,

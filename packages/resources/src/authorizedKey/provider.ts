@@ -115,7 +115,9 @@ async function refuseKeysElsewhere(host: Host, params: AuthorizedKeyParams): Pro
   throw new ResourceError(
     'not_as_wanted',
     `undeclared keys can still log in as ${params.user}, because sshd's AuthorizedKeysFile includes ${conflicts.join(' and ')}.`,
-    { hint: 'Remove them there, for example with a `file` resource before this one, or declare them too.' },
+    {
+      hint: 'Remove them there, for example with a `file` resource before this one. To allow them, list them in `exclusive.except`, or in the `keys` of an admin of the base role.',
+    },
   );
 }
 

@@ -5,7 +5,7 @@ import type { Observed, Provider, Write } from '../contract/provider.ts';
 import { commandFailed, lastLines, runChecked, succeeded } from '../host/checked.ts';
 import { capturePaths, restorePaths } from '../host/path-prior.ts';
 import { modeText } from '../host/paths.ts';
-import { reasonOf } from '../host/read-each.ts';
+import { unknownBecause } from '../host/read-each.ts';
 import { lookAtFile } from '../host/regular-file.ts';
 import { unitProvider } from '../unit/provider.ts';
 import type { ContainerParams } from './resource.ts';
@@ -87,9 +87,7 @@ async function readAll(
   const results: Observed<ContainerState>[] = [];
   for (const [index, params] of resources.entries()) {
     const result = read(host, params, units[index]);
-    results.push(
-      await result.catch((error: unknown): Observed<ContainerState> => ({ is: 'unknown', reason: reasonOf(error) })),
-    );
+    results.push(await result.catch(unknownBecause));
   }
   return results;
 }

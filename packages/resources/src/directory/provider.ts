@@ -7,7 +7,7 @@ import { type OwnershipText, ownershipAfter, ownershipText, statedText } from '.
 import { capturePaths, restorePaths } from '../host/path-prior.ts';
 import { folderOf } from '../host/paths.ts';
 import { precheckParentDirectory } from '../host/precheck-parent.ts';
-import { reasonOf } from '../host/read-each.ts';
+import { unknownBecause } from '../host/read-each.ts';
 import { insteadOf, needFolder } from '../host/regular-file.ts';
 import { isNonEmptyDirectory, removeTree } from '../host/remove-tree.ts';
 import { setgidWarnings } from '../host/setgid.ts';
@@ -36,7 +36,7 @@ async function readLinked(host: Host, { path }: DirectoryParams): Promise<Observ
     const reason = `${path} is a symbolic link to ${target}, which does not exist. Mount its volume, or remove the link.`;
     return { is: 'unknown', reason };
   } catch (error) {
-    return { is: 'unknown', reason: reasonOf(error) };
+    return unknownBecause(error);
   }
 }
 

@@ -23,12 +23,16 @@ export interface FilesystemState {
 const TIMEOUT_MS = 3_600_000;
 const LABEL: Readonly<Record<FilesystemParams['type'], string>> = { ext4: '-L', xfs: '-L', btrfs: '--label' };
 
+const wipeHint = (device: string): string =>
+  `If you do not need its contents, make sure that it is not mounted, and run "wipefs --all ${device}" on the host.`;
+
 const notBlankMessage = ({ device, type }: FilesystemParams, what: string): string =>
-  `${device} holds ${what}, not ${type}, so it was not changed. If you do not need its contents, clear it with "wipefs --all ${device}".`;
+  `${device} holds ${what}, not ${type}, so it was not changed. ${wipeHint(device)}`;
 
 async function probe(host: Host, params: FilesystemParams): Promise<Signature> {
   const { device } = params;
-  if ((await host.stat(device)) === undefined) return { is: 'unknown', reason: `the device ${device} does not exist.` };
+  if ((await host.stat(device)) === undefined)
+    return { is: 'unknown', reason: `the device ${device} does not exist. Attach it, or correct its path.` };
   return signatureOf(host, device);
 }
 
@@ -92,7 +96,7 @@ async function make(host: Host, params: FilesystemParams): Promise<void> {
 /** Only a person may destroy the contents of a disk. */
 const holdsDataError = (device: string): ResourceError =>
   new ResourceError('holds_data', `the file system on ${device} is not removed, because it may hold data.`, {
-    hint: `If you do not need its contents, clear it with "wipefs --all ${device}".`,
+    hint: wipeHint(device),
   });
 
 /** Creates file systems on blank devices, and grows them on request. */

@@ -1,4 +1,5 @@
 import { diagnostic } from '@rolecall/protocol/diagnostic';
+import { quoteIfNeeded } from '@rolecall/protocol/shell-quote';
 import { ResourceError } from '../contract/error.ts';
 import type { Host } from '../contract/host.ts';
 import type { Observed, Provider } from '../contract/provider.ts';
@@ -66,19 +67,23 @@ async function read(host: Host, params: GitParams): Promise<Observed<GitState>> 
   return { is: 'present', state };
 }
 
+/** git refuses to work in another user's checkout, even for root. */
+const suggestedGit = ({ path, user = 'root' }: GitParams): string =>
+  `${user === 'root' ? '' : `runuser -u ${user} -- `}git -C ${quoteIfNeeded(path)}`;
+
 /** Throws if another commit would take work that was done on the host out of service. */
 async function refuseLocalWork(host: Host, params: GitParams): Promise<void> {
   const edited = await editedFiles(host, params);
   if (edited.length > 0) {
     throw new ResourceError('local_changes', `${params.path} has edited files: ${listOf(edited)}.`, {
-      hint: 'Commit and push them, or set them aside with "git stash".',
+      hint: `Commit and push them. To set them aside instead, run "${suggestedGit(params)} stash" on the host.`,
     });
   }
   const known = ['--remotes', '--tags', '--glob=refs/rolecall/*'];
   const commit = await queryGit(host, params, 'rev-list', '--max-count=1', 'HEAD', '--not', ...known);
   if (commit === '') return;
   throw new ResourceError('local_changes', `${params.path} is at ${commit.slice(0, 12)}, which was never pushed.`, {
-    hint: 'Push that commit, or give it a tag on the host to keep it there.',
+    hint: `Push that commit. To keep it as a tag instead, run "${suggestedGit(params)} tag kept-${commit.slice(0, 12)}" on the host.`,
   });
 }
 

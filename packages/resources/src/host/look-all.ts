@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import type { Host, Looked } from '../contract/host.ts';
-import { inSmallGroups, reasonOf } from './read-each.ts';
+import { inSmallGroups, unknownBecause } from './read-each.ts';
 import { MAX_FILE_BYTES } from './regular-file.ts';
 
 /**
@@ -23,7 +23,7 @@ async function inspectPath(host: Host, path: string, digests: boolean): Promise<
     if (!digests || entry.type !== 'file' || entry.size > MAX_FILE_BYTES) return { is: 'there', entry };
     return { is: 'there', entry, sha256: sha256Of(await host.readFile(path)) };
   } catch (error) {
-    return { is: 'unknown', reason: reasonOf(error) };
+    return unknownBecause(error);
   }
 }
 

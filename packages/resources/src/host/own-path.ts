@@ -22,7 +22,7 @@ export async function requireRootOwnedPath(host: Host, path: string, links = 0):
         'unsafe_folder',
         `refusing to change ${path}: ${directory} is not controlled only by root.`,
         {
-          hint: `Another user could replace it during the change. Make ${directory} owned by root and writable only by root, or make the change by hand.`,
+          hint: `Another user could replace it during the change. Make ${directory} owned by root and writable only by root, or use another path. If it is to be deleted, you can do that by hand.`,
         },
       );
     }

@@ -1,3 +1,4 @@
+import { quoteIfNeeded } from '@rolecall/protocol/shell-quote';
 import { ResourceError } from '../contract/error.ts';
 import type { Protection } from '../contract/footprint.ts';
 
@@ -5,5 +6,5 @@ import type { Protection } from '../contract/footprint.ts';
 export const protectedError = (path: string, protection: Protection): ResourceError =>
   new ResourceError(
     'file_protected',
-    `${path} is ${protection}. To allow the change, run on the host: chattr -${protection === 'immutable' ? 'i' : 'a'} ${path}`,
+    `${path} is ${protection}. To allow the change, run on the host: chattr -${protection === 'immutable' ? 'i' : 'a'} ${quoteIfNeeded(path)}`,
   );

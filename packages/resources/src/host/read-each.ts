@@ -1,3 +1,4 @@
+import { ResourceError } from '../contract/error.ts';
 import type { Observed } from '../contract/provider.ts';
 
 /**
@@ -7,6 +8,13 @@ const CONCURRENCY = 8;
 
 /** Returns the message of a thrown value. */
 export const reasonOf = (error: unknown): string => (error instanceof Error ? error.message : String(error));
+
+/** Returns the result of a read that threw. It has only a reason, so that includes the error's hint. */
+export function unknownBecause(error: unknown): { readonly is: 'unknown'; readonly reason: string } {
+  const hint = error instanceof ResourceError ? error.hint : undefined;
+  const message = reasonOf(error);
+  return { is: 'unknown', reason: hint === undefined ? message : `${message.replace(/\.$/, '')}. ${hint}` };
+}
 
 /**
  * Reads resources individually with limited concurrency and returns the results in order. A read that throws becomes
@@ -20,7 +28,7 @@ export async function readEach<Params, State>(
     try {
       return await read(params, index);
     } catch (error) {
-      return { is: 'unknown', reason: reasonOf(error) };
+      return unknownBecause(error);
     }
   });
 }
@@ -46,6 +54,6 @@ export async function readTogether<Params, State>(
   try {
     return await read(wanted);
   } catch (error) {
-    return wanted.map(() => ({ is: 'unknown', reason: reasonOf(error) }));
+    return wanted.map(() => unknownBecause(error));
   }
 }

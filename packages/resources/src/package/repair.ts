@@ -2,7 +2,7 @@ import { type DiagnosticText, diagnostic } from '@rolecall/protocol/diagnostic';
 import { NOT_CONFIGURED, NOT_INSTALLED } from '@rolecall/protocol/package-transaction';
 import type { InstalledPackage, Inventory, PackageRequest, Transaction } from '../package-manager/manager.ts';
 import type { Operation } from './operations.ts';
-import { formatList, type TransactionRules } from './rules.ts';
+import { formatArguments, formatList, type TransactionRules } from './rules.ts';
 
 /**
  * Extends a request so that it reinstalls damaged packages. apt regards them as installed, although neither they nor
@@ -50,7 +50,8 @@ export function unfinishedWarnings(
   const toReinstall = diagnostic(
     'packages_half_installed',
     `${NOT_INSTALLED}: ${listOf(damaged)}`,
-    'repair them with `apt-get install --reinstall`',
+    // After a crash, apt refuses to work until dpkg has replayed its journal.
+    `run "dpkg --configure -a; apt-get install --reinstall ${formatArguments(damaged.map(({ name }) => name))}" on the host`,
   );
   const toConfigure = diagnostic(
     'packages_half_installed',

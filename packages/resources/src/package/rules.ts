@@ -19,6 +19,9 @@ const MAX_LISTED = 20;
 export const formatList = (items: readonly string[], max = MAX_LISTED): string =>
   items.length > max ? `${items.slice(0, max).join(', ')} and ${items.length - max} more` : items.join(', ');
 
+/** Lists packages for a suggested command. Any beyond the limit are named by the next attempt. */
+export const formatArguments = (names: readonly string[]): string => names.slice(0, MAX_LISTED).join(' ');
+
 export const refusalError = (what: string, { code, reason, hint }: Refusal, concerns: readonly object[] | 'all') =>
   new ResourceError(code, `${what}: ${reason}.`, { hint, concerns });
 
@@ -26,7 +29,7 @@ interface Rule {
   readonly code: FaultCode;
   readonly isBrokenBy: (step: PackageStep) => boolean;
   readonly reason: (names: string) => string;
-  readonly hint: string;
+  readonly hint: string | ((names: readonly string[]) => string);
 }
 
 /** Decides whether a transaction respects the host's declarations and the plan. */
@@ -78,7 +81,9 @@ export class TransactionRules {
   refusalOf(transaction: Transaction, replaces: readonly string[] = []): Refusal | undefined {
     for (const { code, isBrokenBy, reason, hint } of this.#rules(transaction, replaces)) {
       const steps = transaction.steps.filter(isBrokenBy);
-      if (steps.length > 0) return { code, reason: reason(formatList(steps.map(({ name }) => name))), hint, steps };
+      if (steps.length === 0) continue;
+      const names = steps.map(({ name }) => name);
+      return { code, reason: reason(formatList(names)), hint: typeof hint === 'string' ? hint : hint(names), steps };
     }
     return this.#unplanned(transaction);
   }
@@ -90,6 +95,7 @@ export class TransactionRules {
       setOf([...replaces, ...superseded]),
       setOf(request.released ?? []),
     ];
+    const release = this.inventory.isRpm ? 'dnf versionlock delete' : 'apt-mark unhold';
     const isCollateral = ({ action, name }: PackageStep): boolean => action === 'remove' && !requested.has(name);
     return [
       {
@@ -123,7 +129,8 @@ export class TransactionRules {
         isBrokenBy: ({ name }) =>
           !released.has(name) && this.inventory.find(name).some((entry) => entry.name === name && entry.hold),
         reason: (names) => `it would change ${names}, which is on hold`,
-        hint: `No package was changed. Declare \`hold\` for it, or run "${this.inventory.isRpm ? 'dnf versionlock delete' : 'apt-mark unhold'}" on the host.`,
+        hint: (names) =>
+          `No package was changed. Declare \`hold\` for it, or run "${release} ${formatArguments(names)}" on the host.`,
       },
     ];
   }

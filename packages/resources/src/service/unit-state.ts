@@ -96,7 +96,8 @@ export function unreachableStateReason(
   const fileState = property(unit, 'UnitFileState');
   if (isMasked(unit)) {
     if (masked === false || (enabled !== true && running !== true)) return undefined;
-    return `${name} is masked, so it cannot start. Declare \`masked: false\`, or run "systemctl unmask ${name}".`;
+    const unmask = `systemctl unmask ${isMaskedUntilReboot(unit) ? '--runtime ' : ''}${name}`;
+    return `${name} is masked, so it cannot start. Declare \`masked: false\`, or run "${unmask}" on the host.`;
   }
   const reason = NOT_ENABLEABLE[fileState];
   if (enabled === true && reason !== undefined) return `${name} cannot be enabled: it ${reason}. Omit \`enabled\`.`;

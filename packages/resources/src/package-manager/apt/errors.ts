@@ -12,6 +12,10 @@ const VIRTUAL = /Note, selecting '(\S+)' instead of '(\S+)'|Package '(\S+)' has 
 /** Captures the package whose scripts or files made dpkg fail. */
 const BROKEN = /error processing (?:package|archive) (?:\S*\/)?([a-z0-9][a-z0-9.+-]+)/;
 
+const HELD = /held packages will be changed:((?:\n +\S.*)+)/i;
+/** Keeps the hint short. The next attempt names the others. */
+const MAX_HELD = 20;
+
 /** A finished `apt-get` command. */
 export interface Attempt {
   readonly what: string;
@@ -28,8 +32,9 @@ const named = (packages: readonly PackageSpec[], name: string | undefined): read
 };
 
 function hintFor(output: string): string | undefined {
-  if (/--allow-change-held-packages/.test(output))
-    return 'A package is on hold. Declare `hold` for it, or run "apt-mark unhold" on the host.';
+  const held = HELD.exec(output)?.[1]?.trim().split(/\s+/).slice(0, MAX_HELD).join(' ');
+  if (held !== undefined && /--allow-change-held-packages/.test(output))
+    return `A package is on hold. Declare \`hold\` for it, or run "apt-mark unhold ${held}" on the host.`;
   if (/\/dev\/tty/.test(output))
     return 'A script in the package prompts for input, but there is no terminal. Provide the answer in advance, or install the package manually once.';
   const [, damaged] = /The package (\S+) needs to be reinstalled/.exec(output) ?? [];
