@@ -48,7 +48,7 @@ beforeAll(async () => {
 
 afterAll(() => fleet?.remove(), 120_000);
 
-longTest('a rollback brings the former ports back', async () => {
+longTest('a rollback brings the previous ports back', async () => {
   const run = runIn(await apply('{ port: 2200 }'));
   expect(await sshPorts()).toEqual([[2200], [2200]]);
   expect(await out(fleet.host('old-1'), 'ss', '-Hltn')).not.toContain(':2222 ');

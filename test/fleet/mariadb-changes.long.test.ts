@@ -89,7 +89,7 @@ longTest('a server that cannot start gets its previous settings back', async () 
 
 const listeners = () => out(db(), 'ss', '-Hltn');
 
-longTest('another port restarts the server, and one that is in use is undone', async () => {
+longTest('another port restarts the server, and a move to a busy port is undone', async () => {
   await outputOf(fleet, ...apply({}));
   expect(await outputOf(fleet, ...plan({ port: 3307 }))).toMatch(/restart.*mariadb/);
   await outputOf(fleet, ...apply({ port: 3307 }));

@@ -3,7 +3,7 @@ import { type ChangedSite, changedSite } from './harness/changed-site.ts';
 import { out } from './harness/fleet.ts';
 import { EXAMPLE, type RedisFleet, startRedisFleet } from './harness/redis-fleet.ts';
 
-/** What the Redis example's commands print. After a change in wording, review the snapshots and update them with `-u`. */
+/** The output of the Redis example's commands. After a change in wording, review the snapshots and update them with `-u`. */
 let redis: RedisFleet;
 let site: ChangedSite;
 let lastRun = '';

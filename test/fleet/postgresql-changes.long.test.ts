@@ -92,7 +92,7 @@ longTest('the owner changes back once the database has been handed over, as the 
 
 const listeners = () => out(db(), 'ss', '-Hltn');
 
-longTest('another port restarts the server, and one that is in use is undone', async () => {
+longTest('another port restarts the server, and a move to a busy port is undone', async () => {
   const site = { ...BASE, users: { reports: { password: PASSWORD, databases: { shop: 'read' } } } };
   await outputOf(fleet, ...apply(site));
   const planned = await outputOf(fleet, ...plan({ ...site, port: 5433 }));

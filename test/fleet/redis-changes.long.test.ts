@@ -60,7 +60,7 @@ longTest('a single server switches to a new password', async () => {
   expect(await ask('first-password', 'get', 'visits')).toContain('NOAUTH');
 });
 
-longTest('a plan says that a lower `keep` deletes local backups', async () => {
+longTest('a plan warns that a lower `keep` deletes local backups', async () => {
   const withKeep = (keep: number) =>
     changedSite(single.path, ["redis.on(['db-1'], {", `redis.on(['db-1'], { backups: { keep: ${keep} },`]);
   using many = withKeep(8);

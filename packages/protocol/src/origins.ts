@@ -1,4 +1,4 @@
-/** The file beside a converted playbook's site that holds its `Origins`. */
+/** The file next to a converted playbook's site that holds its `Origins`. */
 export const ORIGINS_FILE = 'origins.json';
 
 /** The generated code that starts at the line `from` was converted from this line of a YAML file. */

@@ -9,7 +9,7 @@ import { usePlansOf } from './summary/use-plan.ts';
 
 export type { Risk };
 
-/** What a plan does to each service, and what is risky about it. */
+/** A plan's effect on each service, and its risks. */
 export interface PlanSummary {
   readonly services: readonly { readonly use: string; readonly text: string }[];
   /** The most serious come first. */
@@ -44,7 +44,7 @@ const pointsOfNoReturn = ({ instances }: RunView): readonly Risk[] => [
   ).values(),
 ];
 
-/** What is lost according to a warning, although no resource is removed. */
+/** The losses that warnings imply, although no resource is removed. */
 const LOSSES: Readonly<Record<string, string>> = {
   retention_lowered: 'older backups, after the next backup',
   password_revoked: "a secret's current value; clients that still log in with it are locked out",

@@ -12,7 +12,7 @@ export interface PseudoProperty {
   readonly label?: string;
   /** Returns the lines to show: none to hide it, or undefined if its values already read well. */
   readonly say?: (found: string, goal: Json) => readonly string[] | undefined;
-  /** What to show if the host has no value. It is hidden by default. */
+  /** The text to show if the host has no value. It is hidden by default. */
   readonly whenNew?: (goal: Json) => string;
   /** It holds the reason why the other properties could not be read. */
   readonly isUnreadable?: true;

@@ -70,7 +70,7 @@ function runningCommit(hosts: readonly Found[], ref: string): string | undefined
     return linesOf(found, 'release').flatMap(([name, head = '']) => (name === current && isCommitId(head) ? head : []));
   });
   const commits = [...new Set(heads)];
-  // A tag says which commit an unfinished rollout was deploying.
+  // A tag identifies the commit that an unfinished rollout was deploying.
   if (commits.length > 1 && linesOf(hosts.flat(), 'ref').some(([name]) => name === `refs/tags/${ref}`))
     return undefined;
   if (commits.length > 1)

@@ -2,7 +2,7 @@ import { planSummary } from './plan-summary.ts';
 
 const blank = { founder: 'c-1', members: [], down: [], alive: false };
 
-test('tells a new cluster from a take-over, whose members are drained', () => {
+test('distinguishes a new cluster from a take-over, whose members are drained', () => {
   expect(planSummary(blank, 3, false)).toEqual({ first: 'new cluster of 3' });
   expect(planSummary({ ...blank, founder: null, takenOver: ['c-1'] }, 3, false)).toEqual({
     first: 'takes over the existing cluster',

@@ -2,7 +2,7 @@ import { planSummary } from './plan-summary.ts';
 
 const blank = { founder: 'es-1', master: null, nodes: [] };
 
-test('tells a new cluster from a take-over', () => {
+test('distinguishes a new cluster from a take-over', () => {
   expect(planSummary(blank, 3, false)).toEqual({ first: 'new cluster of 3' });
   expect(planSummary({ ...blank, founder: null }, 3, false)).toEqual({ first: 'takes over the existing cluster' });
 });

@@ -43,7 +43,6 @@ export interface Decision {
   readonly restartWarning?: DiagnosticText;
   /** Shown by every plan. */
   readonly warnings?: readonly DiagnosticText[];
-  /** What plans say about the use. */
   readonly planSummary?: { readonly first?: string; readonly restart?: string };
 }
 

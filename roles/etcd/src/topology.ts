@@ -38,7 +38,6 @@ export interface Decision {
   readonly withoutManifests?: true;
   /** Existing binaries where this role would create symlinks, keyed by host. */
   readonly taken?: Readonly<Record<string, readonly string[]>>;
-  /** What plans say about the use. */
   readonly planSummary?: { readonly first?: string; readonly restart?: string };
 }
 

@@ -30,7 +30,6 @@ export interface Decision {
   /** Additions to the server's AppArmor profile. Decisions that 0.2.0 recorded have none. */
   readonly profileRules?: readonly string[];
   readonly warnings: readonly DiagnosticText[];
-  /** What plans say about the use. */
   readonly planSummary?: { readonly first?: string; readonly restart?: string };
 }
 
@@ -86,7 +85,7 @@ function refuseUnmovedData(where: string, from: string, to: string, isOccupied: 
     ? `${to} already has files. Stop mariadb, and leave the current data in only one of the two directories, including its hidden files. Then apply again`
     : `To move the data, first mount any new disk. Then run "${move}" on the host, and apply again`;
   return refuse(
-    `${where} has the data directory ${from}, not ${to}. ${advice}. To leave it where it is, omit \`data\``,
+    `${where} has the data directory ${from}, not ${to}. ${advice}. To keep the current directory, omit \`data\``,
   );
 }
 

@@ -47,7 +47,7 @@ const backups = z.strictObject({
 
 export const params = z
   .object({
-    /** The data directory. Defaults to that of the existing server, or else /var/lib/mysql. To change it, move the data as the plan says. */
+    /** The data directory. Defaults to that of the existing server, or else /var/lib/mysql. To change it, run the command that the plan prints. */
     data: path.optional(),
     /** Defaults to that of the existing server, or else 3306. A change restarts the server. */
     port: z.int().min(1_024).max(65_535).optional(),

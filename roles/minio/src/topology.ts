@@ -19,7 +19,6 @@ export interface Decision {
   readonly leftovers?: readonly string[];
   /** Shown by the plan. */
   readonly warnings?: readonly DiagnosticText[];
-  /** What plans say about the use. */
   readonly planSummary?: { readonly first?: string; readonly restart?: string };
 }
 

@@ -100,7 +100,7 @@ test('a reinstalled system adopts the newest data on its old disk', () => {
   expect(() => decideFor(`${found}\ncluster 18 main 5432 /blank\nempty 18 main`)).toThrow('the empty cluster 18/main');
 });
 
-test('a plan tells a new server from a take-over', () => {
+test('a plan distinguishes a new server from a take-over', () => {
   expect(decideFor('default 17').planSummary).toEqual({ first: 'new PostgreSQL 17 server on db-1' });
   expect(decideFor(HAND_MADE).planSummary).toEqual({ first: 'takes over the PostgreSQL 15 server on db-1' });
 });

@@ -30,7 +30,6 @@ export interface Decision extends Cluster {
   /** The cluster that has the data, if the site asks for a later major version. */
   readonly upgradeFrom: Cluster | null;
   readonly warnings: readonly DiagnosticText[];
-  /** What plans say about the use. */
   readonly planSummary?: { readonly first?: string; readonly restart?: string };
 }
 
@@ -80,7 +79,7 @@ function refuseUnmovedData({ params, host }: Situation, { version, name, data: f
       ? `${to} already has files. If they are all of the current data, run "${stop} && ${configure}" on the host. Otherwise, move them away. Then apply again`
       : `To move the data, first mount any new disk. Then run "${stop} && ${copy} && ${configure} && ${each} rm -r {} +" on the host, and apply again`;
   refuse(
-    `PostgreSQL ${version}/${name} on ${host.name} has the data directory ${from}, not ${to}. ${advice}. To leave it where it is, omit \`data\``,
+    `PostgreSQL ${version}/${name} on ${host.name} has the data directory ${from}, not ${to}. ${advice}. To keep the current directory, omit \`data\``,
   );
 }
 

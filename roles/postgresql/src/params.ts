@@ -70,7 +70,7 @@ const shape = {
     .string()
     .regex(/^[a-z][a-z0-9_]*$/)
     .optional(),
-  /** The data directory. Defaults to that of the existing cluster, or else Debian's. To change it, move the data as the plan says. */
+  /** The data directory. Defaults to that of the existing cluster, or else Debian's. To change it, run the command that the plan prints. */
   data: path.optional(),
   /** Defaults to that of the existing cluster, or else 5432. A change restarts the server. */
   port: z.int().min(1_024).max(65_535).optional(),

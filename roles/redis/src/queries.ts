@@ -55,7 +55,7 @@ const REQUESTS: { readonly [Name in keyof Replies]: Request<Replies[Name]> } = {
 
 /**
  * The agent's own client does not support TLS, and logs in with the site's password. A single member can switch to a new
- * password in one restart, so it is asked with the one that it has.
+ * password in one restart, so it is queried with its current one.
  */
 const needsScript = ({ params, peers, record }: Context): boolean =>
   params.tls || (peers.length === 1 && record?.formed === true);

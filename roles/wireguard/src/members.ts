@@ -63,7 +63,7 @@ function checkAddresses({ subnet, network, peers }: Params, members: readonly Me
 
 /** wg-quick cannot take an interface down once its file is gone. */
 const removalHint = (name: string): string =>
-  `Take ${name} down for good (with wg-quick, run "systemctl disable --now wg-quick@${name}" on the host) and then move its configuration away`;
+  `Take ${name} down permanently (with wg-quick, run "systemctl disable --now wg-quick@${name}" on the host) and then move its configuration away`;
 
 /** Collects the public keys. An offline host keeps the key that its peers have, so that its tunnels stay up. */
 export function decide(params: Params, hosts: readonly NetworkedHost[], answers: Answers<Found>): Decision {

@@ -5,7 +5,7 @@ export type Declared = string | object;
 
 /** One piece of advice. Scripts run on the host with `sh -e`. */
 export interface Row {
-  /** What the message advises. */
+  /** The advice in the message. */
   readonly advice: string;
   /** A site to apply first. */
   readonly applied?: Declared;

@@ -36,7 +36,7 @@ export class LongWaits {
 function waitOf(view: InstanceView, run: RunView): string | undefined {
   const { word, about } = instanceStatusOf(view, run);
   if (about === '' || view.soak !== undefined || view.holds.some(needsOperator)) return undefined;
-  // Nobody is waiting for an instance that has nothing to do.
+  // The user is not waiting for an instance that has nothing to do.
   if (word === 'waiting' && view.planned?.outcome !== 'ok') return `waiting: ${pasteable(whyText(about))}`;
   return word === 'probing' ? `still checking: ${whyText(about)}` : undefined;
 }

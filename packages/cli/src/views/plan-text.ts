@@ -21,10 +21,10 @@ import { riskLines, serviceLines } from './summary-text.ts';
 
 /** The lines of a plan, in the order in which a terminal shows them. */
 export interface PlanSections {
-  /** What happens to each service. */
+  /** The summary of each service. */
   readonly services: readonly string[];
   readonly details: readonly string[];
-  /** What is risky, and the totals. */
+  /** The risks and the totals. */
   readonly ending: readonly string[];
 }
 

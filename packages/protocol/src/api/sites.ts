@@ -74,7 +74,7 @@ export const PlannedChange = z.strictObject({
 });
 export type PlannedChange = z.infer<typeof PlannedChange>;
 
-/** What a plan does to each service, and what is risky about it. Each list has up to 100 entries. */
+/** A plan's effect on each service, and its risks. Each list has up to 100 entries. */
 const ReviewSummary = z.strictObject({
   services: z.array(
     z.strictObject({

@@ -5,7 +5,7 @@ import { happenings, hostOf, isNewMember, type UsePlan } from './use-plan.ts';
 
 /** How a restart or a reboot moves through the hosts. */
 export interface Pace {
-  /** Whether other hosts of the use keep running meanwhile. */
+  /** Whether other hosts of the use keep running during it. */
   readonly isRolling: boolean;
   /** For example `one at a time`. Empty for a single host. */
   readonly text: string;

@@ -24,7 +24,6 @@ export interface Decision {
   /** The existing members, while another host has yet to copy the data. */
   readonly admitting?: readonly string[];
   readonly warnings: readonly DiagnosticText[];
-  /** What plans say about the use. */
   readonly planSummary?: { readonly first?: string; readonly restart?: string };
 }
 

@@ -148,7 +148,7 @@ export class FilterGuard {
     this.#isAway = address === undefined;
     // The controller may have come back just then.
     if (address === undefined || (await this.#system.reach(controller, 0)) !== undefined) return undefined;
-    // Without its chains, an enabled ufw rejects new rules, including the one that the error suggests.
+    // Without its chains, an enabled ufw rejects new rules, including the error's suggestion.
     if (hasUfw(after) && !hasUfw(before)) await this.#system.load(DISABLE_UFW).catch(() => {});
     await this.#restore(before, before);
     const changed = after.filter(({ text }) => !before.some((table) => table.text === text));

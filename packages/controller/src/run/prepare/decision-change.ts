@@ -17,7 +17,7 @@ export function describeDecisionChange(before: Json, now: Json): string | undefi
   const [old, found] = [fieldsOf(before), fieldsOf(now)];
   const differing = [...new Set([...Object.keys(old), ...Object.keys(found)])]
     .sort()
-    // It only describes the plan, so it is no reason to refuse the apply.
+    // It only describes the plan, so it is not a reason to refuse the apply.
     .filter((name) => name !== 'planSummary')
     .filter((name) => canonical(old[name]) !== canonical(found[name]));
   if (differing.length === 0) return undefined;

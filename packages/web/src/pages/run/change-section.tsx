@@ -20,7 +20,7 @@ function urgencyOf(row: Row): number {
   return effectsOf(row.change).some(({ does }) => does !== 'start') ? 2 : 1;
 }
 
-/** Returns a function that says where changes happen. Most rows have the same hosts, and folding thousands is slow. */
+/** Returns a function that describes where changes happen. Most rows have the same hosts, and folding thousands is slow. */
 function placeNamer(): (items: readonly RunChange[]) => string {
   const known = new Map<string, string>();
   return (items) => {

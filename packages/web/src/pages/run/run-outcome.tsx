@@ -8,7 +8,7 @@ import { FollowUp } from './follow-up.tsx';
 import { resumeHintOf } from './intent-text.ts';
 import { countOf } from './status.ts';
 
-/** Shows what stopped a run, and how to go on. `children` lists the failures of its instances. */
+/** Shows what stopped a run, and how to continue. `children` lists the failures of its instances. */
 export function RunOutcome({ view, children }: { readonly view: RunView; readonly children?: ComponentChildren }) {
   const { created, finished, preflight } = view;
   if (created === undefined) return null;

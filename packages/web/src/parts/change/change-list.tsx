@@ -7,7 +7,7 @@ import { type FoldRow, isFoldRow, type Listed } from './fold-rows.ts';
 interface Props<T> {
   /** Renders one change, with a key. */
   readonly show: (item: T, isFolded: boolean) => ComponentChildren;
-  /** Says where a fold's changes happen. */
+  /** Describes where a fold's changes happen. */
   readonly placeOf?: ((items: readonly T[]) => string) | undefined;
 }
 
