@@ -89,8 +89,11 @@ async function write(host: Host, { params, found }: Write<TimerParams, TimerStat
   const names = unitsOf(params);
   const state = found.is === 'present' ? found.state : undefined;
   await validateCalendar(host, params);
-  if (!(state?.running && state.loaded && state.timer === timerText(params)))
-    await disable(host, params, state?.running === true);
+  if (!(state?.running && state.loaded && state.timer === timerText(params))) {
+    // systemd refuses to stop a unit whose file is invalid.
+    if (state?.running) await control(host, params, 'stop', names.timer);
+    await disable(host, params, []);
+  }
   await putUnit(host, names.service, serviceText(params));
   await putUnit(host, names.timer, timerText(params));
   await systemctlInTurn(host, failureMessage(params), params, [
@@ -103,11 +106,9 @@ async function write(host: Host, { params, found }: Write<TimerParams, TimerStat
 const control = (host: Host, params: TimerParams, ...args: readonly string[]): Promise<unknown> =>
   systemctl(host, failureMessage(params), ...args);
 
-/** systemd refuses to stop a unit whose file is invalid. */
-async function disable(host: Host, params: TimerParams, stops = true): Promise<void> {
+async function disable(host: Host, params: TimerParams, flags = ['--now']): Promise<void> {
   const { timer } = unitsOf(params);
-  if ((await unitTextAt(host, timer)) !== undefined)
-    await control(host, params, 'disable', ...(stops ? ['--now'] : []), timer);
+  if ((await unitTextAt(host, timer)) !== undefined) await control(host, params, 'disable', ...flags, timer);
   // With `catchUp`, a timer that starts makes up for any time that has passed since the run in this file.
   await dropFile(host, `/var/lib/systemd/timers/stamp-${timer}`);
 }
