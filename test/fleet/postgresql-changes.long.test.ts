@@ -92,7 +92,7 @@ longTest('the owner changes back once the database has been handed over, as the 
 
 const listeners = () => out(db(), 'ss', '-Hltn');
 
-longTest('another port restarts the server, and a move to a busy port is undone', async () => {
+longTest('another port restarts the server, and a move to a busy port is refused', async () => {
   const site = { ...BASE, users: { reports: { password: PASSWORD, databases: { shop: 'read' } } } };
   await outputOf(fleet, ...apply(site));
   const planned = await outputOf(fleet, ...plan({ ...site, port: 5433 }));
@@ -101,12 +101,14 @@ longTest('another port restarts the server, and a move to a busy port is undone'
   expect(await listeners()).toContain(':5433 ');
   expect(await listeners()).not.toContain(':5432 ');
   expect(await outputOf(fleet, ...apply({ ...site, port: 5433 }))).not.toMatch(CHANGED);
-  await out(db(), 'systemd-run', '--socket-property=ListenStream=5434', 'true');
-  expect(await failureOf(fleet, ...apply({ ...site, port: 5434 }))).toContain('is running again');
+  await out(db(), 'systemd-run', '--socket-property=ListenStream=5434', 'sleep', 'infinity');
+  expect(await failureOf(fleet, ...apply({ ...site, port: 5434 }))).toContain('port 5434 is in use');
   expect(await sql("select current_setting('port'), id from orders")).toBe('5433|1');
 });
 
-longTest('a grant is revoked in the same apply that changes the port', async () => {
+longTest('a grant that is dropped together with the port is revoked as the error advises', async () => {
+  expect(await failureOf(fleet, ...apply({ ...BASE, port: 5435 }))).toContain('apply with that port first');
+  await outputOf(fleet, ...apply({ ...BASE, port: 5433 }));
   await outputOf(fleet, ...apply({ ...BASE, port: 5435 }));
   expect(await sql("select has_table_privilege('reports', 'orders', 'select')")).toBe('f');
 });

@@ -1,4 +1,4 @@
-import { ask, bootstrapNode, byFamily, defineRole, programText } from '@rolecall/roles';
+import { ask, bootstrapNode, byFamily, defineRole, programText, refuse } from '@rolecall/roles';
 import { firstBackup, isLocal } from './backups.ts';
 import { foundOnBlank } from './blank-host.ts';
 import type { Found } from './clusters.ts';
@@ -31,11 +31,18 @@ export const postgresql = defineRole({
             exitCode === 0 ? stdout.split('\n').map((line) => line.split(' ')) : undefined,
         },
       ),
+    listener: ({ params: { port } }) => (port === undefined ? null : ask.tcp(port)),
   },
   whenBlank: ({ host }) => ({ setup: foundOnBlank(host) }),
   decide: ({ answers, peers, ...context }) => {
     const host = bootstrapNode(peers);
-    return decide({ ...context, host }, answers.setup?.[host.name]);
+    const decided = decide({ ...context, host }, answers.setup?.[host.name]);
+    // The start guard changes with the port, so a failed restart would not be undone.
+    if (decided.previousPort !== undefined && answers.listener?.[host.name]?.is === 'value')
+      refuse(
+        `port ${decided.port} is in use on ${host.name}. Stop the program that has it, or choose another \`port\``,
+      );
+    return decided;
   },
   data,
   resources,

@@ -20,6 +20,6 @@ export function stateIfReached<State>(
   const reason = found.is === 'unknown' ? found.reason : found.state.connection;
   if (found.is === 'present' && reason === 'ok') return found.state;
   throw new ResourceError('unreachable', `cannot connect to ${product}: ${reason}`, {
-    hint: `Check that the server runs, that ${client} is installed, and the \`server\` parameter.`,
+    hint: `Check that the server runs, that ${client} is installed, and the \`server\` parameter. A resource that is being removed has the previous port, so apply with that port first.`,
   });
 }

@@ -72,7 +72,8 @@ async function capture(write: PendingWrite, work: ActiveWork, { journal }: WorkD
   const fail = (cause: unknown): never => {
     const code = (codeOf(cause) as FaultCode | undefined) ?? 'internal';
     const message = `${idOf(write.bound)} was not changed: cannot snapshot its current state: ${messageOf(cause)}`;
-    throw new AgentError(code, message, { cause });
+    const hint = cause instanceof ResourceError ? cause.hint : undefined;
+    throw new AgentError(code, message, { cause, ...(hint !== undefined && { hint }) });
   };
   const prior = await provider.capture?.(host, params, found)?.catch(fail);
   const state = found?.is === 'present' ? found.state : undefined;
