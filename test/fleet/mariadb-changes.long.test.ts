@@ -109,8 +109,11 @@ longTest('the data moves to a mount point as the plan advises', async () => {
     '[Mount]\nWhat=/srv/disk\nWhere=/srv/mysql\nOptions=bind\n[Install]\nWantedBy=local-fs.target\n',
   );
   await out(db(), 'systemctl', 'enable', '--now', 'srv-mysql.mount');
-  await followAdvice(db(), await failureOf(fleet, ...plan(moved)));
+  const refusal = await failureOf(fleet, ...plan(moved));
+  // The move ends after deleting only some of the old files, and is then repeated.
+  await followAdvice(db(), refusal.replace(/-exec rm -r .*\.copied/, '-name shop -exec rm -r {} +'));
   await outputOf(fleet, ...apply(moved));
+  await expect(followAdvice(db(), refusal)).rejects.toThrow('ended with 1');
   expect(await sql('select @@datadir, id from shop.items')).toBe('/srv/mysql/\t7');
   expect(await outputOf(fleet, ...apply(moved))).not.toMatch(CHANGED);
 });

@@ -115,8 +115,13 @@ longTest('a grant that is dropped together with the port is revoked as the error
 
 longTest('the data moves as the plan advises', async () => {
   const moved = { ...BASE, data: '/srv/pg' };
-  await followAdvice(db(), await failureOf(fleet, ...plan(moved)));
+  const refusal = await failureOf(fleet, ...plan(moved));
+  await followAdvice(db(), refusal);
   await outputOf(fleet, ...apply(moved));
+  // An interrupted move leaves old files behind, which a second attempt must not copy.
+  await db().writeFile('/var/lib/postgresql/15/main/PG_VERSION', 'old');
+  await expect(followAdvice(db(), refusal)).rejects.toThrow('ended with 1');
+  expect(await db().readFile('/srv/pg/PG_VERSION')).toBe('15\n');
   expect(await sql("select current_setting('data_directory'), id from orders")).toBe('/srv/pg|1');
   expect(await outputOf(fleet, ...apply(moved))).not.toMatch(CHANGED);
 });

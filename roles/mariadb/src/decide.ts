@@ -80,9 +80,11 @@ function keyWarnings({ settings }: Params, configured: readonly string[] | undef
 function refuseUnmovedData(where: string, from: string, to: string, isOccupied: boolean): never {
   const each = `find ${from}/ -mindepth 1 -maxdepth 1 ! -name lost+found ! -path ${to} -exec`;
   // Between disks, an interrupted mv would leave neither directory complete.
-  const move = `systemctl stop mariadb && install -d -o mysql -g mysql ${to} && ${each} cp -at ${to} {} + && sync && ${each} rm -r {} +`;
+  const copy = `install -d -o mysql -g mysql ${to} && ${each} cp -at ${to} {} + && sync && touch ${to}/.copied`;
+  // Repeating the command must not copy what is left of the old data over the new.
+  const move = `test ! -e ${to}/mysql && systemctl stop mariadb && ${copy} && sync && ${each} rm -r {} + && rm ${to}/.copied`;
   const advice = isOccupied
-    ? `${to} already has files. Stop mariadb, and leave the current data in only one of the two directories, including its hidden files. Then apply again`
+    ? `${to} already has files. If the command from a plan was interrupted, ${from} is still complete: move those files away. Otherwise stop mariadb, and leave the current data in only one of the two directories, including its hidden files. Then apply again`
     : `To move the data, first mount any new disk. Then run "${move}" on the host, and apply again`;
   return refuse(
     `${where} has the data directory ${from}, not ${to}. ${advice}. To keep the current directory, omit \`data\``,

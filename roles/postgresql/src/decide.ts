@@ -70,14 +70,16 @@ function refuseUnmovedData({ params, host }: Situation, { version, name, data: f
   const { data: to = from } = params;
   if (to === from) return;
   const stop = `systemctl stop postgresql@${version}-${name}`;
+  // Repeating the command must not copy what is left of the old data over the new.
+  const isFree = `test ! -e ${to}/global`;
   const each = `find ${from}/ -mindepth 1 -maxdepth 1 ! -name lost+found ! -path ${to} -exec`;
   // Between disks, an interrupted mv would leave neither directory complete.
   const copy = `install -d -o postgres -g postgres -m 700 ${to} && ${each} cp -at ${to} {} + && sync`;
   const configure = `pg_conftool ${version} ${name} set data_directory ${to}`;
   const advice =
     linesOf(found, 'occupied').length > 0
-      ? `${to} already has files. If they are all of the current data, run "${stop} && ${configure}" on the host. Otherwise, move them away. Then apply again`
-      : `To move the data, first mount any new disk. Then run "${stop} && ${copy} && ${configure} && ${each} rm -r {} +" on the host, and apply again`;
+      ? `${to} already has files. If an interrupted copy left them, move them away. Only if you moved all of the data there yourself, run "${stop} && ${configure}" on the host. Then apply again`
+      : `To move the data, first mount any new disk. Then run "${isFree} && ${stop} && ${copy} && ${configure} && ${each} rm -r {} +" on the host, and apply again`;
   refuse(
     `PostgreSQL ${version}/${name} on ${host.name} has the data directory ${from}, not ${to}. ${advice}. To keep the current directory, omit \`data\``,
   );
