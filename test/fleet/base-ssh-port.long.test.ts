@@ -10,10 +10,11 @@ const HOSTS = ['old-1', 'old-2'] as const;
 let fleet: Fleet;
 let key: string;
 
-async function apply(ssh: string): Promise<string> {
+async function apply(ssh: string, firewall = '{}'): Promise<string> {
   using site = changedSite(
     SITE,
     ['KEY', key],
+    ['firewall: {}', firewall === '' ? '' : `firewall: ${firewall}`],
     ["{ 'old-1': {} }", "{ 'old-1': {}, 'old-2': {} }"],
     ["timeSync.on(['old-1'], { source: 'old-1' });", ''],
     ["import { timeSync } from '@rolecall/time-sync';", ''],
@@ -39,7 +40,12 @@ beforeAll(async () => {
   const cachedPackages = ['nftables', 'unattended-upgrades', 'sudo'];
   fleet = await startFleet({ hosts: ['old-1'], ubuntu: ['old-2'], cachedPackages });
   const host = fleet.host('old-1');
-  await out(host, 'sh', '-c', "sed -i 's/^#Port 22/Port 2222/' /etc/ssh/sshd_config && systemctl restart ssh");
+  await out(
+    host,
+    'sh',
+    '-c',
+    "sed -i 's/^#Port 22/Port 2222/; s/^UsePAM yes/UsePAM no/' /etc/ssh/sshd_config && systemctl restart ssh",
+  );
   await out(host, 'ssh-keygen', '-q', '-t', 'ed25519', '-N', '', '-f', '/root/desk');
   key = (await host.readFile('/root/desk.pub')).trim();
   await apply('{}');
@@ -47,6 +53,11 @@ beforeAll(async () => {
 }, LONG_MS);
 
 afterAll(() => fleet?.remove(), 120_000);
+
+longTest('a new admin can log in, although sshd does not use PAM', async () => {
+  const options = ['-o', 'StrictHostKeyChecking=no', '-o', 'BatchMode=yes', '-i', '/root/desk', '-p', '2222'];
+  expect(await out(fleet.host('old-1'), 'ssh', ...options, 'ann@localhost', 'id', '-un')).toBe('ann\n');
+});
 
 longTest('a rollback brings the previous ports back', async () => {
   const run = runIn(await apply('{ port: 2200 }'));
@@ -56,9 +67,10 @@ longTest('a rollback brings the previous ports back', async () => {
   expect(await sshPorts()).toEqual([[2222], [22]]);
 });
 
-longTest('the port changes again, and stays when the site omits it', async () => {
-  await apply('{ port: 2200 }');
-  expect(await apply('{ port: 2200 }')).not.toMatch(CHANGED);
+longTest('the port changes without a firewall and with one, and stays when the site omits it', async () => {
+  await apply('{}', '');
+  await apply('{ port: 2200 }', '');
+  expect(await apply('{ port: 2200 }', '')).not.toMatch(CHANGED);
   await apply('{ port: 2201 }');
   expect(await apply('{}')).not.toMatch(CHANGED);
   expect(await sshPorts()).toEqual([[2201], [2201]]);

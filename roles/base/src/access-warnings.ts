@@ -1,5 +1,5 @@
 import { type DiagnosticText, diagnostic } from '@rolecall/roles';
-import { DIRECTORY, listsExcluding, loginMethodsOf, type Person } from './logins.ts';
+import { DIRECTORY, isLockedOut, listsExcluding, loginMethodsOf, type Person } from './logins.ts';
 import type { Ssh } from './params.ts';
 
 /** Joins names for use in a sentence, truncating long lists. */
@@ -20,6 +20,7 @@ export function loginDenialReason(person: Person): string {
   if (person.name === DIRECTORY) return `${accountLabel(person)} log in with a password`;
   const lists = listsExcluding(person, person.after);
   if (!hasLoginShell(person)) return `${person.name} has the shell ${person.shell}`;
+  if (isLockedOut(person, person.after)) return `${person.name} is locked, and sshd has "UsePAM no"`;
   if (lists.length > 0) return `${person.name} is blocked by sshd's ${lists.join(' and ')}`;
   if (person.name === 'root' && person.after.permitrootlogin?.[0] === 'no') return 'root login is disabled';
   if (person.keys === 0) return `${person.name} uses a password and has no SSH key`;

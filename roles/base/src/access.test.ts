@@ -59,15 +59,22 @@ describe('SSH access', () => {
     );
   });
 
+  test('without PAM, opens an admin who has no password, and does not count on one who is locked', () => {
+    const own = ['usepam no', 'listenaddress 0.0.0.0:22', KEYS];
+    expect(access({ own }).toOpen).toEqual(['ann']);
+    expect(access({ own, more: ['user ann unset 1 /bin/bash ann'] }).toOpen).toEqual(['ann']);
+    expect(() => access({ own, more: ['user ann locked 1 /bin/bash ann'] })).toThrow('ann is locked');
+  });
+
   test('moves sshd to another port, and keeps it there', () => {
     const own = ['port 22', 'listenaddress 0.0.0.0:22', KEYS];
     const more = ['port-in /etc/ssh/sshd_config', 'socket 0.0.0.0:22', 'socket [::]:22'];
     expect(access({ own, more }, [ann], { ...SSH, port: 22 }).moved).toBeUndefined();
     expect(access({ own, more }, [ann], { ...SSH, port: 24 })).toMatchObject({
       listens: [{ port: 24 }, { port: 24, host: '::1' }],
-      moved: { port: 24, files: ['/etc/ssh/sshd_config'], sockets: ['0.0.0.0:24', '[::]:24'], isNew: true },
+      moved: { port: 24, files: ['/etc/ssh/sshd_config'], sockets: ['0.0.0.0:24', '[::]:24'], closes: [22] },
     });
-    expect(access({ own, more: ['own-port 24'] }).moved).toMatchObject({ port: 24, isNew: false });
+    expect(access({ own, more: ['own-port 24'] }).moved).toMatchObject({ port: 24 });
   });
 
   test('warns about accounts that other sshd files exempt from a restriction', () => {

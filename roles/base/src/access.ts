@@ -11,6 +11,7 @@ import {
 import {
   DIRECTORY,
   hasExternalKeys,
+  isLockedOut,
   type Listens,
   type Logins,
   listensAt,
@@ -35,6 +36,8 @@ export interface Access {
   readonly byPassword: readonly string[];
   /** Admins whose accounts already exist. */
   readonly accounts: readonly string[];
+  /** Admins without a password, whom sshd would take for locked. */
+  readonly toOpen?: readonly string[];
   /** Warnings to show before the apply. */
   readonly says: readonly DiagnosticText[];
 }
@@ -49,7 +52,14 @@ const readsHome = ({ after: { authorizedkeysfile = [] } }: Person): boolean =>
 function asAdmin({ name, keys }: Admin, { people, now, after }: Logins): Person {
   const newAccount = { name, password: false, keys: 0, shell: '/bin/bash', groups: [name], now, after };
   const person = people.find((account) => account.name === name) ?? newAccount;
-  return readsHome(person) ? { ...person, keys: person.keys + keys.length } : person;
+  const opened = needsOpening(name, { people, after }) ? { ...person, lock: undefined } : person;
+  return readsHome(person) ? { ...opened, keys: person.keys + keys.length } : opened;
+}
+
+/** A new account has no password either. */
+function needsOpening(admin: string, { people, after }: Pick<Logins, 'people' | 'after'>): boolean {
+  const { lock } = people.find(({ name }) => name === admin) ?? { lock: 'unset' as const };
+  return lock === 'unset' && isLockedOut({ lock }, after);
 }
 
 /** Adds the allow-list entries from the role's config to an account's settings. */
@@ -166,8 +176,10 @@ export function accessTo(
   const blockedAdmins = out.filter(
     (account) => !lost.includes(account) && asAdmins.some(({ name, keys }) => keys > 0 && name === account.name),
   );
+  const toOpen = admins.map(({ name }) => name).filter((name) => needsOpening(name, logins));
   return {
     ...lists,
+    ...(toOpen.length > 0 && { toOpen }),
     listens,
     ...(moved && { moved }),
     byPassword: collapseToDirectory(namesOf(kept)),

@@ -18,7 +18,10 @@ const keysOf = ({ name, keys, exclusiveKeys }: Admin): readonly Declared[] =>
   });
 
 /** Declares the admins' accounts, SSH keys and sudo rules. */
-export function people({ admins }: Pick<Params, 'admins'>, on: Pick<Access, 'accounts'> & Locks): readonly Declared[] {
+export function people(
+  { admins }: Pick<Params, 'admins'>,
+  on: Pick<Access, 'accounts' | 'toOpen'> & Locks,
+): readonly Declared[] {
   const { accounts, lock = [], unlock = [] } = on;
   const sudoAdmins = admins.filter(({ sudo }) => sudo !== 'none');
   const account = ({ name }: Admin): Declared =>
@@ -26,6 +29,8 @@ export function people({ admins }: Pick<Params, 'admins'>, on: Pick<Access, 'acc
       // Existing accounts keep their shell.
       ...(!accounts.includes(name) && { shell: '/bin/bash' }),
       ...(unlock.includes(name) && { locked: false }),
+      // No password matches this hash either.
+      ...(on.toOpen?.includes(name) && { password: '*' }),
     });
   return [
     ...admins.map(account),

@@ -2,6 +2,7 @@
 # Prints the accounts that can log in.
 key_files=$(sed -n 's/^authorizedkeysfile //p' "$work/now-all")
 with_password=" $(awk -F: '$2 ~ /^[^!*]/ { printf "%s ", $1 }' /etc/shadow 2>/dev/null || true)"
+locked=" $(awk -F: '$2 ~ /^!/ { printf "%s:%s ", $1, ($2 ~ /^[!*]*$/ ? "unset" : "locked") }' /etc/shadow 2>/dev/null || true)"
 # Rules out most system accounts without starting a process.
 may_have_keys() { # HOME
   for file in $key_files; do
@@ -26,6 +27,9 @@ accounts() {
 accounts "$@" | while IFS=: read -r user _ _ _ _ home shell; do
   if may_have_keys "$home"; then keys=$(count_keys "$user" "$home"); else keys=0; fi
   case $with_password in *" $user "*) password=yes ;; *) password=no ;; esac
+  for state in unset locked; do
+    case $locked in *" $user:$state "*) password=$state ;; esac
+  done
   case " $* " in *" $user "*) ;; *) [ "$keys" != 0 ] || [ "$password" = yes ] || continue ;; esac
   echo "user $user $password $keys ${shell:-/bin/sh} $(id -Gn "$user")"
   [ -z "$files_with_match" ] || print_now_and_after -C "user=$user,host=somewhere,addr=192.0.2.1,laddr=192.0.2.2,lport=22"

@@ -38,7 +38,7 @@ done <$etc/sshd_config >"$work/after"
 /usr/sbin/sshd -G >/dev/null 2>&1 && dump_option=-G || dump_option=-T
 # OpenSSH 10.4 prints the names in mixed case.
 effective_settings() {
-  /usr/sbin/sshd "$dump_option" "$@" | sed 's/^[^ ]*/\L&/' | grep -E "^(port|listenaddress|allowtcpforwarding|permitrootlogin|maxauthtries|authenticationmethods|authorizedkeys(file|command)|trustedusercakeys|(pubkey|password|kbdinteractive)authentication|(allow|deny)(users|groups)) "
+  /usr/sbin/sshd "$dump_option" "$@" | sed 's/^[^ ]*/\L&/' | grep -E "^(port|listenaddress|usepam|allowtcpforwarding|permitrootlogin|maxauthtries|authenticationmethods|authorizedkeys(file|command)|trustedusercakeys|(pubkey|password|kbdinteractive)authentication|(allow|deny)(users|groups)) "
 }
 # The first call prints all settings. Later calls print only those that differ for one account.
 print_now_and_after() {

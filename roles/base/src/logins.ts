@@ -11,6 +11,8 @@ export const DIRECTORY = '*';
 export interface Person {
   readonly name: string;
   readonly password: boolean;
+  /** Whether its hash starts with `!`: because it never had a password, or because that was locked. */
+  readonly lock?: 'unset' | 'locked' | undefined;
   readonly keys: number;
   readonly shell: string;
   readonly groups: readonly string[];
@@ -62,6 +64,7 @@ export function readLogins(text: string): Logins | undefined {
     const [ownNow, ownLater] = [after(own, 'now'), after(own, 'after')];
     return {
       ...{ name, password: password === 'yes', keys: Number(keys), shell, groups },
+      ...((password === 'unset' || password === 'locked') && { lock: password }),
       now: { ...now, ...settingsIn(ownNow) },
       after: { ...later, ...settingsIn(ownLater) },
     };
@@ -142,11 +145,16 @@ export const hasExternalKeys = (settings: Settings): boolean =>
   isOn(settings, 'pubkeyauthentication') &&
   (isSet(settings, 'authorizedkeyscommand') || isSet(settings, 'trustedusercakeys'));
 
+/** Without PAM, sshd refuses an account with such a hash, even if it has a key. */
+export const isLockedOut = ({ lock }: Pick<Person, 'lock'>, { usepam }: Settings): boolean =>
+  lock !== undefined && usepam?.[0] === 'no';
+
 /** Returns the methods (key, password) by which an account can log in, ignoring the allow and deny lists. */
 export function loginMethodsOf(
-  { name, password, keys }: Pick<Person, 'name' | 'password' | 'keys'>,
+  { name, password, keys, lock }: Pick<Person, 'name' | 'password' | 'keys' | 'lock'>,
   settings: Settings,
 ) {
+  if (isLockedOut({ lock }, settings)) return [];
   const root = name === 'root' ? (settings.permitrootlogin?.[0] ?? 'no') : 'yes';
   const byPassword = isOn(settings, 'passwordauthentication') || isOn(settings, 'kbdinteractiveauthentication');
   const can = {

@@ -23,7 +23,7 @@ import { type Params, params } from './params.ts';
 import { readBack } from './read-back.ts';
 import { dnfUpgrades, dnfWarnings, requireSshdDropIns } from './rhel.ts';
 import { refuseLockout, sshd } from './ssh.ts';
-import { formerPortResources, portResources } from './ssh-port.ts';
+import { portResources, previousPortResources } from './ssh-port.ts';
 import { upgrades } from './upgrades.ts';
 
 const SSH_PORT = 22;
@@ -97,7 +97,7 @@ export const base = defineRole({
       ...people(params, on),
       ...(on.moved === undefined ? [] : portResources(on.moved, host)),
       ...sshd(params, on.listens.length === 0 ? undefined : on, distributionOf(host)),
-      ...(on.moved === undefined ? [] : formerPortResources(on.moved, host)),
+      ...(on.moved === undefined ? [] : previousPortResources(on.moved, host)),
       ...firewallRules(params, on),
       ...sessionLimits(params, on),
       ...kernel(params, on.sysctl),

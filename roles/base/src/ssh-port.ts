@@ -22,11 +22,14 @@ export interface Moved {
   readonly files: readonly string[];
   /** The new addresses of ssh.socket, if the host uses it. */
   readonly sockets: readonly string[];
-  /** Whether sshd has another port until this apply. */
-  readonly isNew: boolean;
+  /** The ports that this apply closes. */
+  readonly closes: readonly number[];
 }
 
+/** Named to sort first, because sshd uses the first value it reads and cloud-init also writes to this directory. */
+export const SSHD_CONF = '/etc/ssh/sshd_config.d/00-rolecall.conf';
 const SOCKET_DIRECTORY = '/etc/systemd/system/ssh.socket.d';
+const SOCKET_FILE = `${SOCKET_DIRECTORY}/zz-rolecall.conf`;
 const REBIND = ['sh', '-c', programText(new URL('./rebind-socket.sh', import.meta.url))];
 
 /** @throws RoleError if a `ListenAddress` has its own port, which `Port` cannot change */
@@ -43,7 +46,9 @@ export function movedPort(host: string, logins: Logins, declared: number | undef
     );
   }
   const moved = sockets.map((place) => place.replace(/(^|:)\d+$/, `$1${port}`));
-  return { port, files: portFiles, sockets: [...new Set(moved)], isNew: port !== ownPort };
+  const current = listensAt({ ...logins, after: logins.now }).map((place) => place.port);
+  const closes = [...new Set(current)].filter((other) => other !== port);
+  return { port, files: portFiles, sockets: [...new Set(moved)], closes };
 }
 
 /** Returns the lines for the role's sshd configuration. logins.sh reads them back. */
@@ -59,7 +64,7 @@ export function portResources({ port, sockets }: Moved, host: Host): readonly De
   const both = sockets.includes(`${port}`) ? 'BindIPv6Only=both\n' : '';
   const socket = [
     directory(SOCKET_DIRECTORY),
-    guardedFile(`${SOCKET_DIRECTORY}/zz-rolecall.conf`, { content: `[Socket]\n${listens}${both}`, apply: REBIND }),
+    guardedFile(SOCKET_FILE, { content: `[Socket]\n${listens}${both}`, apply: REBIND }),
   ];
   return [
     ...withSelinux(host, port === 22 ? [] : [selinuxPort(`${port}/tcp`, { type: 'ssh_port_t' })]),
@@ -67,11 +72,16 @@ export function portResources({ port, sockets }: Moved, host: Host): readonly De
   ];
 }
 
-/** These follow the role's own file, so that a rollback restores them before it reloads sshd. */
-export function formerPortResources({ files, sockets }: Moved, host: Host): readonly Declared[] {
+/** The edits follow the role's own file, so that a rollback restores them before it reloads sshd. */
+export function previousPortResources({ files, sockets, closes }: Moved, host: Host): readonly Declared[] {
   const edits = files.map((path) => file(path, { format: 'space', absentKeys: ['Port'] }));
-  const needsReload = edits.length > 0 && sockets.length === 0;
-  return [...edits, ...(needsReload ? [service(distributionOf(host).sshUnit, { reloadOn: edits })] : [])];
+  const announced = closes.length > 0 && { mayStop: closes.map((port) => `tcp/${port}`) };
+  const { sshUnit } = distributionOf(host);
+  const triggers =
+    sockets.length === 0
+      ? { reloadOn: [`guardedFile:${SSHD_CONF}`, ...edits] }
+      : { reloadOn: [`guardedFile:${SOCKET_FILE}`], reloadCommand: ['systemctl', 'start', sshUnit] };
+  return [...edits, service(sockets.length === 0 ? sshUnit : 'ssh.socket', { ...triggers, ...announced })];
 }
 
 const OPENS_PORT: Readonly<Record<string, (port: number) => string>> = {
@@ -84,7 +94,7 @@ export function otherFirewallWarnings(
   moved: Moved | undefined,
   firewall: string | undefined,
 ): readonly DiagnosticText[] {
-  if (!moved?.isNew || firewall === undefined) return [];
+  if (!moved?.closes.length || firewall === undefined) return [];
   const name = firewall.replace('customized-', '');
   const command = OPENS_PORT[name]?.(moved.port);
   const hint = command === undefined ? 'allow the port there first' : `first run "${command}" on the host`;

@@ -10,13 +10,13 @@ import {
 } from '@rolecall/roles';
 import type { Access } from './access.ts';
 import type { Params, Ssh } from './params.ts';
-import { portLines } from './ssh-port.ts';
+import { portLines, SSHD_CONF } from './ssh-port.ts';
 
 type PreservedAccess = Pick<Access, 'allowUsers' | 'allowGroups' | 'byPassword' | 'moved'>;
 const NONE_KEPT: PreservedAccess = { allowUsers: [], allowGroups: [], byPassword: [] };
 
-/** Named to sort first, because sshd uses the first value it reads and cloud-init also writes to this directory. */
-export const SSHD_CONF = '/etc/ssh/sshd_config.d/00-rolecall.conf';
+export { SSHD_CONF };
+
 const yesNo = (value: boolean): string => (value ? 'yes' : 'no');
 const listDirective = (list: string, names: readonly string[]): readonly string[] =>
   names.length === 0 ? [] : [`${list} ${names.join(' ')}`];
