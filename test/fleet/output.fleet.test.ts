@@ -61,7 +61,8 @@ test('a failure', async () => {
 test('a removal', async () => {
   edit("prometheus.on(['db-1'], { scrape: [nodes.outputs, cache.outputs] });", 'void [prometheus, nodes, cache];');
   const { exitCode, output } = await controller('apply', site.path);
-  expect(output).toMatchSnapshot();
+  // Prometheus has a connection only once it has scraped itself.
+  expect(output.replace(/^(.*\[connections_closed\]\n)+ .*\n/m, '')).toMatchSnapshot();
   expect(exitCode).toBe(0);
 }, 900_000);
 

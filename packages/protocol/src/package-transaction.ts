@@ -43,7 +43,8 @@ const REPOSITORY_PACKAGE = /^((oracle-)?epel|elrepo|remi|centos|rocky|almalinux)
 /** Returns true if changing this resource may change which packages and versions the host is offered. */
 export const changesPackageSources = ({ kind, key }: { readonly kind: string; readonly key: string }): boolean =>
   ['aptRepository', 'dnfRepository', 'dnfModule'].includes(kind) ||
-  /^\/etc\/(apt|dnf|yum\.repos\.d)\//.test(key) ||
+  // A bundled role's pin only excludes later major versions of a package that is already installed.
+  /^\/etc\/(apt|dnf|yum\.repos\.d)\/(?!preferences\.d\/zz-rolecall-)/.test(key) ||
   (kind === 'package' && REPOSITORY_PACKAGE.test(key));
 
 /** Identifies a step when an apply is compared with its plan. */
