@@ -45,7 +45,7 @@ SELECT name,
   CASE
     WHEN global_value_origin = 'SQL' THEN 'a restart of mariadb, because SET GLOBAL has changed it'
     WHEN global_value_origin = 'COMMAND-LINE' THEN 'the removal of that option from the command line in mariadb.service'
-    WHEN @has_read_file THEN 'a value that the server can use (see journalctl -u mariadb)'
+    WHEN @has_read_file THEN 'a value that the server can use, or a restart of mariadb once the cause in its journal is fixed'
     ELSE ''
   END
 FROM declared LEFT JOIN information_schema.system_variables ON BINARY LOWER(variable_name) = BINARY variable;

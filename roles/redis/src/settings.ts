@@ -58,6 +58,8 @@ function validateKey(key: string): string | undefined {
   const [name = ''] = key.toLowerCase().split(' ');
   const parameter = Object.hasOwn(PARAMETER_FOR_KEY, name) ? PARAMETER_FOR_KEY[name] : undefined;
   if (parameter !== undefined) return `use the parameter \`${parameter}\` to set "${key}"`;
+  if (name === 'rename-command')
+    return "Sentinel and the role need their commands. To deny one to clients, give them an account in `users` with rules such as `may: '~* &* +@all -flushall'`";
   if (OWNED.has(name) || name.startsWith('tls-'))
     return `"${key}" is managed by the role or by Redis and cannot be set here`;
   if (Object.hasOwn(RENAMED, name)) return `"${key}" has been renamed to "${RENAMED[name]}"`;

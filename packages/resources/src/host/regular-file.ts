@@ -20,7 +20,11 @@ export function insteadOf(expected: string, path: string, entry: Entry): string 
     link: `a symbolic link to ${entry.target ?? 'nowhere'}`,
     other: 'a device, socket or pipe',
   }[entry.type];
-  return `${path} is ${what}, not ${expected}, so it was not changed. Move it away, or declare a resource of the matching kind.`;
+  const advice =
+    entry.type === 'link'
+      ? 'Declare the path that it points to instead. To replace the link and ignore its target, move it away.'
+      : 'Move it away, or declare a resource of the matching kind.';
+  return `${path} is ${what}, not ${expected}, so it was not changed. ${advice}`;
 }
 
 /** Inspects and reads a regular file without following symlinks. */

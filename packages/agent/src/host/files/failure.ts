@@ -17,7 +17,8 @@ export function explainFileError(thrown: unknown, action: string, path: string, 
   const [found] = code === 'EPERM' ? findProtections([path, directory]) : [];
   if (found !== undefined) return protectedError(...found);
   if (code === 'EBUSY') {
-    const hint = 'Unmount it, or manage the file that is mounted there.';
+    const hint =
+      'Unmount it, and apply again. A file is replaced as a whole, so a mount would keep showing the old one.';
     return new ResourceError('file_failed', `${action} ${path} failed: it is a mount point`, { hint, cause: thrown });
   }
   return new ResourceError('file_failed', `${action} ${path} failed: ${messageOf(thrown)}`, { cause: thrown });
