@@ -53,7 +53,7 @@ export function openPlanDeps(services: Services): PlanDeps & { close(): Promise<
       open.set(bundle, known);
       for (const [old, evaluator] of [...open].slice(0, -MAX_OPEN)) {
         open.delete(old);
-        void evaluator.close();
+        void evaluator.closeWhenIdle();
       }
       return known;
     },
