@@ -15,6 +15,8 @@ const withoutVariableParts = (text: string) =>
     .replace(/[^\s(]*changed-\w+\/site\.ts/g, 'site.ts')
     .replace(/\d{8}-\d{6}-\w{5}/g, 'RUN')
     .replace(/^((check|step) \S+ on) db-\d/gm, '$1 HOST')
+    .replace(/172\.30\.\d+\./g, 'LAB.')
+    .replace(/^( +remove: \S+) \S+$/gm, '$1 VERSION')
     .replace(/ in [\d.]+ s/g, ' in N s')
     .replace(/\b(?=\d*[a-f])[0-9a-f]{8,64}\b/g, 'HASH')
     .replace(/(closes|ends) \d.* \((?=db)/g, '$1 N connections (')
