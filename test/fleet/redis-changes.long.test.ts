@@ -62,7 +62,7 @@ longTest('a single server switches to a new password', async () => {
 
 longTest('a plan warns that a lower `keep` deletes local backups', async () => {
   const withKeep = (keep: number) =>
-    changedSite(single.path, ["redis.on(['db-1'], {", `redis.on(['db-1'], { backups: { keep: ${keep} },`]);
+    changedSite(single.path, ['metrics: false,', `metrics: false, backups: { keep: ${keep} },`]);
   using many = withKeep(8);
   using few = withKeep(2);
   await apply(many.path);

@@ -54,7 +54,7 @@ describe('kubernetes.object', () => {
     const stderr = 'The connection to the server 10.0.0.1:6443 was refused - did you specify the right host or port?';
     const host = new FakeHost({ files: HOST, commands: [kubectl('get', { exitCode: 1, stderr })] });
     expect(await provider.read(host, params)).toEqual([
-      { is: 'unknown', reason: `the cluster did not respond: ${stderr}` },
+      { is: 'unknown', reason: expect.stringContaining(`the cluster did not respond: ${stderr} Check that`) },
     ]);
   });
 

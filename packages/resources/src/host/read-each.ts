@@ -13,7 +13,7 @@ export const reasonOf = (error: unknown): string => (error instanceof Error ? er
 export function unknownBecause(error: unknown): { readonly is: 'unknown'; readonly reason: string } {
   const hint = error instanceof ResourceError ? error.hint : undefined;
   const message = reasonOf(error);
-  return { is: 'unknown', reason: hint === undefined ? message : `${message.replace(/\.$/, '')}. ${hint}` };
+  return { is: 'unknown', reason: hint === undefined ? message : `${message.replace(/(?<![.?!])$/, '.')} ${hint}` };
 }
 
 /**
