@@ -58,7 +58,7 @@ await_stable_cluster() {
       *) online_since= ;;
     esac
     [ "$((now - waiting_since))" -lt 120 ] ||
-      die "Cannot heal all objects: after 120 s, some servers or drives are still $outcome. Bring them back (see mc admin info here), then apply again."
+      die "Cannot heal all objects: after 120 s, some servers or drives are still $outcome. Bring them back (see mc --config-dir /etc/minio/mc admin info here), then apply again."
     sleep 5
   done
 }
@@ -113,7 +113,7 @@ wait_until_filled() {
       moved=$(date +%s)
     }
     [ "$(($(date +%s) - moved))" -lt 1800 ] ||
-      die "Healing of a new drive made no progress for 30 minutes. Check mc admin heal here and journalctl -u minio, then apply again."
+      die "Healing of a new drive made no progress for 30 minutes. Check mc --config-dir /etc/minio/mc admin heal here and journalctl -u minio, then apply again."
     sleep 5
   done
 }
@@ -168,8 +168,8 @@ heal() {
   done
   case "$outcome" in
     unseen*) die "Could not heal all objects: this member cannot reach drives that their own servers report as healthy:${outcome#unseen}. Check journalctl -u minio and the network, then apply again." ;;
-    left*) die "Could not heal all objects in $scan_count scans: ${outcome#left }. Restore them from another copy or delete them (mc admin heal --recursive here lists them all), then apply again." ;;
-    *) die "Could not heal all objects: ${outcome#broken }. Check mc admin heal --recursive here, then apply again." ;;
+    left*) die "Could not heal all objects in $scan_count scans: ${outcome#left }. Restore them from another copy or delete them (mc --config-dir /etc/minio/mc admin heal --recursive here lists them all), then apply again." ;;
+    *) die "Could not heal all objects: ${outcome#broken }. Check mc --config-dir /etc/minio/mc admin heal --recursive here, then apply again." ;;
   esac
 }
 

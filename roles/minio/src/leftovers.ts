@@ -9,7 +9,7 @@ import {
   valuesByHost,
 } from '@rolecall/roles';
 import type { Params } from './params.ts';
-import { ACCOUNT, DECLARED, ROOT_ALIAS } from './paths.ts';
+import { ACCOUNT, CLIENT_FOLDER, DECLARED, ROOT_ALIAS } from './paths.ts';
 
 type Access = Pick<Params, 'buckets' | 'policies' | 'users'>;
 
@@ -20,7 +20,7 @@ const WARNINGS: Readonly<Record<string, (name: string) => DiagnosticText>> = {
     diagnostic(
       'undeclared_access_kept',
       `the user ${name} is no longer declared, but can still log in`,
-      `to remove it, run on a member: mc admin user rm ${ROOT_ALIAS} ${name}`,
+      `to remove it, run on a member: mc --config-dir ${CLIENT_FOLDER} admin user rm ${ROOT_ALIAS} ${name}`,
     ),
   anonymous: (name) => diagnostic('bucket_stays_public', `the bucket ${name} stays open to anonymous clients`),
   versioning: (name) =>
@@ -29,7 +29,7 @@ const WARNINGS: Readonly<Record<string, (name: string) => DiagnosticText>> = {
     diagnostic(
       'undeclared_access_kept',
       `the policy ${name} is no longer declared, but is kept`,
-      `to remove it, run on a member: mc admin policy rm ${ROOT_ALIAS} ${name}`,
+      `to remove it, run on a member: mc --config-dir ${CLIENT_FOLDER} admin policy rm ${ROOT_ALIAS} ${name}`,
     ),
   bucket: (name) =>
     diagnostic('undeclared_item_kept', `the bucket ${name} is no longer declared, but is kept with its objects`),

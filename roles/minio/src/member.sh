@@ -69,7 +69,7 @@ may_stop() {
     tries=$((tries + 1))
     sleep 2
   done
-  die "Cannot stop this member: MinIO would lose its write quorum, or drives are still healing. See mc admin info."
+  die "Cannot stop this member: MinIO would lose its write quorum, or drives are still healing. See mc --config-dir /etc/minio/mc admin info here."
 }
 
 # The totals in `mc admin info` lag behind by a run of MinIO's scanner, so this lists the objects.
@@ -78,7 +78,7 @@ count() {
     /^."status":"error"/ { failed = 1 }
     /"type":"file"/ { objects++ }
     END { if (failed) exit 1; printf "objects %.0f\n", objects }
-  ' || die "Could not list all objects. Check mc ls --recursive here."
+  ' || die "Could not list all objects. Check mc --config-dir /etc/minio/mc ls --recursive here."
 }
 
 # The start guard has no time to list objects, so it only knows about this class from the settings.
@@ -86,7 +86,7 @@ check_redundancy() {
   found=$({ mc --json ls --recursive --versions here || echo '{"status":"error"}'; } |
     grep -m 1 -E '^."status":"error"|"storageClass":"REDUCED_REDUNDANCY"') || return 0
   case $found in
-    '{"status":"error"'*) die "Could not list all objects. Check mc ls --recursive here." ;;
+    '{"status":"error"'*) die "Could not list all objects. Check mc --config-dir /etc/minio/mc ls --recursive here." ;;
   esac
   die "Objects such as $(printf '%s' "$found" | sed 's/.*"key":"\([^"]*\)".*/\1/') are stored as REDUCED_REDUNDANCY, so MinIO deletes them" \
     "if it starts with two blank drives. Copy them to STANDARD, or set settings.MINIO_STORAGE_CLASS_RRS to 'EC:1' so that the start guard protects them."

@@ -22,7 +22,7 @@ check_name() {
   keys=$(printf '%s\n' "$listing" | sed -n 's/.*"accessKey":"\([^"]*\)".*/\1/p' | paste -sd ' ')
   [ -z "$keys" ] ||
     die "Renaming MinIO's root account would disable its access keys: $keys. Keep root.user, or remove them first" \
-      "(pass each to 'mc admin user svcacct rm here') and create them for a user in \`users\`."
+      "(pass each to 'mc --config-dir /etc/minio/mc admin user svcacct rm here') and create them for a user in \`users\`."
 }
 
 # The drives show that keys exist, but not whose they are.
