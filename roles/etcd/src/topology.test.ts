@@ -159,7 +159,7 @@ describe('bootstrap, leader and membership', () => {
     [
       'a member that is not in the site',
       { answers: live(names, [...all, member('kv-9')]) },
-      /kv-9 is a member .* etcdctl member remove ff$/,
+      /kv-9 is a member .* \S+etcd-member take-out kv-9 https:\S+$/,
     ],
     [
       'a member at another address',

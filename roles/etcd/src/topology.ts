@@ -14,6 +14,7 @@ import {
 } from '@rolecall/roles';
 import type { Member, Origin, Status } from './answers.ts';
 import { type Local, needsRepair, refuseSecondCluster, reinstalledHosts } from './outage.ts';
+import { MEMBER } from './paths.ts';
 import { type AdoptionLimits, type Found, hostToAdopt } from './take-over.ts';
 import { checkVersion } from './versions.ts';
 
@@ -83,13 +84,12 @@ function checkOneCluster(statuses: readonly (readonly [string, Status])[]): void
 
 /** Requires every live member to be in the site, with the same peer URL. */
 function checkKnown(members: readonly Member[], { peerUrls }: TopologyParams): void {
-  for (const { id, name, peers } of members) {
+  for (const { name, peers } of members) {
     const wanted = peerUrls[name];
     if (wanted === undefined) {
-      const hex = BigInt(id).toString(16);
       refuse(
         `${name} is a member of the cluster but is not declared in the site: add it back, then remove it with "controller decommission USE@${name}". ` +
-          `If its host is lost, run etcdctl member remove ${hex}`,
+          `If its host is lost, run on another member: ${MEMBER} take-out ${name} ${peers[0]}`,
         'bad_site',
       );
     }
