@@ -1,7 +1,7 @@
 import type { DataSet } from '@rolecall/roles';
 import { localCopies } from './backups.ts';
 import { layoutOf } from './layout.ts';
-import { task } from './program.ts';
+import { dataSetName, task } from './program.ts';
 import { hasBackups } from './repository/program.ts';
 import { refusalOf } from './resources.ts';
 import type { Server } from './settings.ts';
@@ -12,8 +12,7 @@ export function data(server: Server): DataSet | null {
   const { unit } = layoutOf(server);
   const restore = hasBackups(server) ? ` If the disk is lost, run "controller restore ${use}".` : '';
   return {
-    // A host can have several uses. postgresql.sh derives the same name.
-    name: use === 'postgresql' ? use : `postgresql-${use.slice(0, 37)}`,
+    name: dataSetName(use),
     unit: `${unit}.service`,
     paths: { printedBy: task(server, 'paths') },
     hasData: ['test', '-s', `${decided.data}/global/pg_control`],

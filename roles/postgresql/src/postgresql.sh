@@ -9,7 +9,7 @@ shift 6
 set_layout
 backup_config=/etc/pgbackrest/rolecall-$use.conf
 stanza=$(print_stanza)
-# As in data.ts.
+# As in program.ts.
 data_set=postgresql-${use:0:37}
 [ "$use" != postgresql ] || data_set=postgresql
 # Exists from the start of a restore until the server has recovered.

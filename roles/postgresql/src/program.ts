@@ -40,3 +40,6 @@ export const task = (server: Server, ...args: readonly string[]): string[] => [
 export const inlineTask = (server: Server, ...args: readonly string[]): string[] => [
   ...['bash', '-c', PROGRAM_TEXT, 'postgresql', ...argumentsOf(server), ...args],
 ];
+
+/** A host can have several uses. postgresql.sh derives the same name. */
+export const dataSetName = (use: string): string => (use === 'postgresql' ? use : `postgresql-${use.slice(0, 37)}`);

@@ -9,6 +9,7 @@ import {
   file,
   installStartGuards,
   requireFact,
+  startGuardProgram,
   unit,
 } from '@rolecall/roles';
 import { BACKUP_DEADLINE_MS, createStanza, deadlineOf, repositoryResources } from './backups.ts';
@@ -16,7 +17,7 @@ import { exporterResources } from './exporter.ts';
 import { layoutOf } from './layout.ts';
 import { liveSettingsResources } from './live-settings.ts';
 import { objectResources } from './objects.ts';
-import { PROGRAM, task } from './program.ts';
+import { dataSetName, PROGRAM, task } from './program.ts';
 import { hasBackups } from './repository/program.ts';
 import { siteRepositoryResources } from './repository/resources.ts';
 import { withTemporaryLogins } from './rotation.ts';
@@ -129,7 +130,7 @@ export function refusalOf(server: Server): readonly Declared[] | undefined {
     return [assert(`${host.name} has the data of ${use}`, { command: ['false'], hint })];
   }
   if (decided.isHalfRestored && restoring === undefined) {
-    const hint = `Run "controller restore ${use}" again, or put the previous data back and delete ${decided.data}.restoring.`;
+    const hint = `Run "controller restore ${use}" again, or stop the server, put the previous data back, delete ${decided.data}.restoring, and run "${startGuardProgram(dataSetName(use))} reset".`;
     return [assert(`the restore of ${use} has finished`, { command: ['false'], hint })];
   }
   if (decided.upgradeFrom !== null && params.upgrading !== true) {

@@ -8,7 +8,7 @@ check_restore() {
   check_location "$(realpath -m "$data")"
   [ -z "$2" ] || open_copy "$2"
   if [ ! -e "$backup_config" ] && ! is_plain_copy; then
-    ! has_data || die "This host cannot read the repository yet, so the backup cannot be checked. Apply the site first, or move $data away."
+    ! has_data || die "This host cannot read the repository yet, so the backup cannot be checked. Apply the site first, or stop $unit and move $data away."
     return
   fi
   # A failed attempt on a blank host may have left wrong credentials, which only the apply replaces.
@@ -40,7 +40,7 @@ check_timeline() {
   timeline=$(control_value "$data" "Latest checkpoint's TimeLineID")
   start=$(field backup-archive-start "$chosen")
   ((timeline >= 16#${start:0:8})) ||
-    die "The last backup follows a restore that $data does not contain. Restore with a time or with --with backup=$chosen_label, or move $data away."
+    die "The last backup follows a restore that $data does not contain. Restore with a time or with --with backup=$chosen_label, or stop $unit and move $data away."
 }
 
 secure_latest_changes() {

@@ -63,7 +63,7 @@ sys.exit(not (paused if len(sys.argv) > 2 else actual == json.load(open(sys.argv
 }
 
 publish() {
-  ! compare_config pause || die 'Patroni is paused. Run patronictl resume first.'
+  ! compare_config pause || die "Patroni is paused. First run on a member: patronictl -c $config/config.yml resume"
   ctl edit-config --force --quiet --replace "$config/dynamic.json"
 }
 
