@@ -81,7 +81,9 @@ function refuseDropped({ engine }: ModuleParams, host: string, found: Installati
   refuse(
     `${ENGINES[engine].title} on ${host} loads modules that settings.loadmodule does not list, and its data may need them: ` +
       `add ${dropped.map(pathOf).join(' and ')} to the list, or remove the lines from ${renamer(engine)(CONFIG)}` +
-      (found.member ? ' and restart each member, as "Run Redis" in the manual describes' : ''),
+      (found.member
+        ? ' and restart each member, as "Run Redis" in the manual describes'
+        : ` and restart ${engine}-server`),
   );
 }
 
