@@ -32,7 +32,7 @@ options=$({
 } 2>/dev/null)
 sed -nE 's/.*[ "](--data-root|--graph|-g)[ =]([^ "]+).*/data-option \2/p' <<<"$options"
 if grep -oE -- '--config-file[ =][^ "]+' <<<"$options" | grep -qv '/etc/docker/daemon.json$'; then
-  echo 'foreign it reads another file than /etc/docker/daemon.json. Move that file there, remove the option --config-file, and restart Docker'
+  echo 'foreign it reads another file than /etc/docker/daemon.json. Move that file there, remove the option --config-file, and run "systemctl daemon-reload && systemctl restart docker" on the host'
 fi
 if grep -qE -- '--live-restore(=true)?([ "]|$)' <<<"$options"; then echo live-restore-option; fi
 if [ -e /etc/docker/rolecall-keys ]; then echo "keys $(paste -sd ' ' /etc/docker/rolecall-keys)"; fi
