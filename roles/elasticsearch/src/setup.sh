@@ -34,7 +34,7 @@ make_keystore() {
     # The previous version cannot read an upgraded keystore.
     [ -e "$keystore.before-$version" ] || cp -p "$keystore" "$keystore.before-$version"
     edit_keystore upgrade </dev/null ||
-      die "cannot read $keystore. Check that the server's Java works. If the keystore has a password, remove it with $keystore_program passwd"
+      die "cannot read $keystore. Check that the server's Java works. If the keystore has a password, remove it with: (. $config/member.conf && $keystore_program passwd)"
   else
     rm -f "$keystore"
     edit_keystore create
