@@ -76,7 +76,7 @@ export async function checkWritable(session: Session): Promise<void> {
   if (settings.repository?.type === 's3') await refuseOwnServer(session, settings.repository.endpoint);
   const entries = (await storage.list('')).filter((name) => name !== NATIVE_DIRECTORY);
   if (entries.length === 0) return claimEmpty(session);
-  const owner = await readOwner(storage);
+  const owner = await readOwner(storage, ` and run on the host: ${settings.program} adopt`);
   if (owner !== undefined && belongsTo(owner, clusterId)) return requireKey(session, owner);
   const problem = owner === undefined ? 'is not empty, and has no owner' : 'belongs to another cluster';
   throw new ProgramError(

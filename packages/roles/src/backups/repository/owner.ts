@@ -20,14 +20,15 @@ const keyCheckOf = (key: string, salt: string): string =>
 export const belongsTo = (owner: Owner, clusterId: string): boolean => owner.cluster === hashOf(clusterId);
 export const hasKey = (owner: Owner, key: string): boolean => owner.keyCheck === keyCheckOf(key, owner.salt);
 
-export async function readOwner(storage: Storage): Promise<Owner | undefined> {
+/** `nextStep` continues the advice to delete a damaged file, because a writer must then adopt the repository. */
+export async function readOwner(storage: Storage, nextStep = ''): Promise<Owner | undefined> {
   const text = await storage.read(OWNER_FILE);
   if (text === undefined) return undefined;
   const { format, cluster, salt, keyCheck } = (jsonOrUndefined(text) ?? {}) as Partial<Owner>;
   if (format === 1 && typeof cluster === 'string' && typeof salt === 'string' && typeof keyCheck === 'string')
     return { format, cluster, salt, keyCheck };
   throw new ProgramError(
-    `${storage.location}/${OWNER_FILE} is damaged or from a newer release: upgrade Rolecall, or delete that file`,
+    `${storage.location}/${OWNER_FILE} is damaged or from a newer release: upgrade Rolecall, or delete that file${nextStep}`,
   );
 }
 
