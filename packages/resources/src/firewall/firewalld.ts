@@ -168,7 +168,7 @@ export async function refusePriorityInUse(host: Host, { name }: Ingress): Promis
     'bad_params',
     `cannot add firewall ${name} to firewalld: ${user} already uses its priority.`,
     {
-      hint: 'The priority is derived from the name. Rename this firewall, or remove the other rules.',
+      hint: 'The priority is derived from the name. Rename this firewall, or remove the other rules from both the running and the permanent configuration.',
     },
   );
 }

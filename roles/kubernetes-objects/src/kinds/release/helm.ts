@@ -23,7 +23,7 @@ const outputLines = ({ stdout, stderr }: Completed): readonly string[] =>
 const HINTS: readonly (readonly [RegExp, string])[] = [
   [
     /another operation .* is in progress/,
-    'An earlier upgrade was interrupted. Return to the previous revision with `helm rollback`, then apply again.',
+    'An earlier operation was interrupted. Run `helm rollback` for this release, or `helm uninstall` if it has only one revision, with the same --kubeconfig and --namespace. Then apply again.',
   ],
   [/namespaces? "?[^ ]*"? not found/, 'Declare the Namespace before the release.'],
   [
