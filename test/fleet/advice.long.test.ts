@@ -1,76 +1,10 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
-import { attachDisk, type LoopDisk } from '../lab/host/loop.ts';
 import { DATABASES } from './advice/databases.ts';
 import { DOCKER } from './advice/docker.ts';
 import { FILES } from './advice/files.ts';
+import { describeAdvice } from './advice/follow.ts';
 import { PROGRAMS } from './advice/programs.ts';
 import { BASE, ROLES } from './advice/roles.ts';
-import { commandIn, type Declared, DISK, HOST, type Row, type Subject, siteText } from './advice/row.ts';
 import { SYSTEM } from './advice/system.ts';
-import { runScript } from './contract/host.ts';
-import { type Fleet, out, startFleet } from './harness/fleet.ts';
-import { failureOf, LONG_MS, longTest, outputOf } from './harness/one-role.ts';
-import { installQuietly } from './harness/web-services.ts';
 
-// Provokes each refusal that asks for work on the host, does what it says, and applies the same site again.
 // The firewall of the base role comes last, because it affects the others.
-const SUBJECTS: readonly Subject[] = [...FILES, ...SYSTEM, ...PROGRAMS, ...DATABASES, ...ROLES, DOCKER, BASE];
-
-let fleet: Fleet;
-let disk: LoopDisk;
-let folder: string;
-
-const host = () => fleet.host(HOST);
-
-function writeSite(subject: Subject, declared: Declared): string {
-  const path = join(folder, `${subject.name}.ts`);
-  writeFileSync(path, siteText(subject, declared));
-  return path;
-}
-
-async function followRow(subject: Subject, row: Row): Promise<void> {
-  if (row.applied !== undefined) await outputOf(fleet, 'apply', writeSite(subject, row.applied), '-y');
-  if (row.provoke !== undefined) await runScript(host(), row.provoke);
-  const site = writeSite(subject, row.site);
-  const apply = ['apply', site, '-y'];
-  const output = await (row.warnsIn ? outputOf : failureOf)(
-    fleet,
-    ...(row.warnsIn === 'plan' ? ['plan', site] : apply),
-  );
-  expect(output).toContain(row.says);
-  const message = output.slice(output.lastIndexOf(row.says));
-  await runScript(
-    host(),
-    (row.follow ?? 'ADVISED').replace('ADVISED', () => commandIn(message)),
-  );
-  expect(await outputOf(fleet, ...apply)).not.toContain(row.says);
-  expect((await out(host(), 'sh', '-ec', row.probe)).trim().replace(/\s+/g, ' ')).toBe(row.expected);
-}
-
-beforeAll(async () => {
-  // The sites must be inside the repository, so that their imports resolve.
-  folder = mkdtempSync(join(import.meta.dirname, 'sites/changed-'));
-  const cachedPackages = [...new Set(SUBJECTS.flatMap(({ packages = [], cached = [] }) => [...packages, ...cached]))];
-  // Debian 13 is the first release with Compose 2.
-  fleet = await startFleet({ hosts: [HOST], suite: 'trixie', cachedPackages });
-  disk = await attachDisk(host(), 64 * 1024 ** 2);
-  await out(host(), 'ln', '-s', disk.device, DISK);
-}, LONG_MS);
-
-afterAll(async () => {
-  rmSync(folder, { recursive: true, force: true });
-  await fleet?.remove();
-  disk?.[Symbol.dispose]();
-}, 120_000);
-
-describe.each(SUBJECTS)('$name', (subject) => {
-  const { packages = [], prepare = ':', rows } = subject;
-
-  beforeAll(async () => {
-    if (packages.length > 0) await installQuietly(host(), packages);
-    await (typeof prepare === 'string' ? runScript(host(), prepare) : prepare(host()));
-  }, LONG_MS);
-
-  for (const row of rows) longTest(`applies after the advice to ${row.advice}`, () => followRow(subject, row));
-});
+describeAdvice([...FILES, ...SYSTEM, ...PROGRAMS, ...DATABASES, ...ROLES, DOCKER, BASE]);

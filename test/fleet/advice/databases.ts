@@ -1,7 +1,7 @@
 import type { Subject } from './row.ts';
 
 const AS_POSTGRES = 'runuser -u postgres --';
-const psql = (database: string, ...statements: readonly string[]): string =>
+export const psql = (database: string, ...statements: readonly string[]): string =>
   `${AS_POSTGRES} psql -Atq -v ON_ERROR_STOP=1 ${database} ${statements.map((sql) => `-c "${sql}"`).join(' ')}`;
 const PG_HBA = '/etc/postgresql/17/main/pg_hba.conf';
 const SHOP = "databases: { shop: { password: secret('shop', { generate: 32 }), clients: ['127.0.0.1'] } }";
@@ -59,7 +59,7 @@ const POSTGRESQL: Subject = {
   ],
 };
 
-const mariadb = (sql: string): string => `mariadb -N -e "${sql}"`;
+export const mariadb = (sql: string): string => `mariadb -N -e "${sql}"`;
 const account = (from: string): string => `sdk.mysqlUser('clerk', { from: '${from}', socket: true, remove: 'always' })`;
 
 const MYSQL_KINDS: Subject = {

@@ -64,10 +64,10 @@ const PYTHON: Subject = {
   ],
 };
 
-const tool = (options: string): string =>
+export const tool = (options: string): string =>
   `sdk.artifact('/opt/tool', { version: '1', sha256: '${hash('sha256', 'tool\n')}', url: 'http://127.0.0.1:8099/tool', format: 'file', ${options} })`;
 
-const ARTIFACT: Subject = {
+export const ARTIFACT: Subject = {
   name: 'artifact',
   packages: ['python3', 'curl'],
   prepare: `mkdir /srv/releases; echo tool >/srv/releases/tool

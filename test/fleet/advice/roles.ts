@@ -1,15 +1,15 @@
 import { HOST, type Subject } from './row.ts';
 
-const curl = (url: string, ...options: readonly string[]): string =>
+export const curl = (url: string, ...options: readonly string[]): string =>
   `curl -sSf --retry 30 --retry-delay 1 --retry-all-errors ${options.join(' ')} '${url}'`;
 
-const SERVER = {
+export const SERVER = {
   git: { repository: '/srv/app.git', ref: 'main' },
   command: ['python3', '-m', 'http.server', '-b', '127.0.0.1', '8000'],
   port: 8000,
 };
 
-const APP: Subject = {
+export const APP: Subject = {
   name: 'app',
   role: 'app',
   packages: ['git', 'python3', 'curl'],
@@ -83,8 +83,10 @@ const NGINX: Subject = {
   ],
 };
 
-const HAPROXY = '/etc/haproxy/haproxy.cfg';
-const balancer = (port: number) => ({ frontends: { web: { port, backends: [{ address: '127.0.0.1', port: 8000 }] } } });
+export const HAPROXY = '/etc/haproxy/haproxy.cfg';
+export const balancer = (port: number) => ({
+  frontends: { web: { port, backends: [{ address: '127.0.0.1', port: 8000 }] } },
+});
 
 /** Its back end is the application above. */
 const LOAD_BALANCER: Subject = {
@@ -113,11 +115,11 @@ const LOAD_BALANCER: Subject = {
   ],
 };
 
-const PROMETHEUS_CONFIG = '/etc/prometheus/prometheus.yml';
+export const PROMETHEUS_CONFIG = '/etc/prometheus/prometheus.yml';
 const UNITS = '/etc/systemd/system';
 const FLAGS = '--storage.tsdb.path=/var/lib/prometheus/own';
-const scraping = (interval: string) => ({ scrape: [], interval });
-const INTERVAL = `${curl('127.0.0.1:9090/api/v1/status/config')} | grep -oE 'scrape_interval: [0-9]+s' | uniq`;
+export const scraping = (interval: string) => ({ scrape: [], interval });
+export const INTERVAL = `${curl('127.0.0.1:9090/api/v1/status/config')} | grep -oE 'scrape_interval: [0-9]+s' | uniq`;
 
 const PROMETHEUS: Subject = {
   name: 'prometheus',

@@ -5,7 +5,7 @@ import type { Subject } from './row.ts';
 /** Leaves a package as a power cut during its unpacking would. */
 const damage = (name: string): string =>
   `sed -i '/^Package: ${name}$/,/^Status/s/^Status.*/Status: install reinstreq half-installed/' /var/lib/dpkg/status`;
-const statusOf = (name: string): string => `dpkg-query -W -f '\${db:Status-Status} \${Version} ' ${name}`;
+export const statusOf = (name: string): string => `dpkg-query -W -f '\${db:Status-Status} \${Version} ' ${name}`;
 
 const PACKAGE: Subject = {
   name: 'package',
@@ -113,7 +113,7 @@ const SERVICE: Subject = {
   ],
 };
 
-const KEY = 'ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIFhbMcAy89SpkhKn0ggpFG8BfrukFFwKf/j/I3Q605Sx ann';
+export const KEY = 'ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIFhbMcAy89SpkhKn0ggpFG8BfrukFFwKf/j/I3Q605Sx ann';
 
 const ACCOUNT: Subject = {
   name: 'account',
