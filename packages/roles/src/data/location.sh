@@ -1,7 +1,8 @@
 #!/bin/sh
 # Prints the mount points of the enabled mount units, such as those that `mount` writes.
 unit_volumes() {
-  cat /etc/systemd/system/*.wants/*.mount /etc/systemd/system/*.requires/*.mount 2>/dev/null | sed -n 's/%%/%/g; s/^Where=//p' || true
+  # With nullglob and no such unit, cat would wait for standard input.
+  cat /dev/null /etc/systemd/system/*.wants/*.mount /etc/systemd/system/*.requires/*.mount 2>/dev/null | sed -n 's/%%/%/g; s/^Where=//p' || true
 }
 
 # usage: check_location PATH
