@@ -12,7 +12,7 @@ const store = defineRole({
   name: 'store',
   params: z.object({}),
   cluster: { maxUnavailable: 1 },
-  decide: () => ({ planSummary: { first: 'new cluster of 3; db-1 is the primary', restart: 'the primary hands over first' } }),
+  decide: () => ({ planSummary: { first: 'new cluster of 3; db-1 is the primary' } }),
   resources: () => [
     file('${GUARD}', { content: 'guard ${version}' }),
     file('/usr/local/sbin/rolecall-data-store', { content: 'data ${version}' }),
@@ -83,7 +83,7 @@ test("shows the role's sentence only to those who may read files, and expands a 
 test('the review page shows the summary and the risks before its button', async () => {
   expect(await fleet.run('apply', fleet.site(siteAt(1)), '-y')).toMatchObject({ code: 0 });
   const page = await open(`/plans/${await plan(2)}`);
-  expect(await textOf(page, 'Services')).toMatch(/restarts store on 3 hosts, one at a time .* hands over first/);
+  expect(await textOf(page, 'Services')).toMatch(/restarts store on 3 hosts, one at a time \(db-1, then db-2/);
   expect(await textOf(page, 'Risks')).toMatch(/Removes: file \/etc\/store.old.*Restarts: store on db-\[1-3\]/s);
   expect(await page.getByText('Stops or restarts').count()).toBe(0);
   await expectTopDown(
