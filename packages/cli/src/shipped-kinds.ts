@@ -18,7 +18,7 @@ async function kindsOfRole([name, exported]: readonly [string, readonly string[]
     const module = (await import(name)) as Readonly<Record<string, Kind>>;
     return exported.flatMap((key) => module[key] ?? []);
   } catch (error) {
-    // Users who install individual packages may leave out roles.
+    // Users who install individual packages may omit roles.
     if ((error as NodeJS.ErrnoException).code === 'ERR_MODULE_NOT_FOUND') return [];
     throw error;
   }

@@ -73,7 +73,7 @@ export const UNTOUCHED: OnHost = {
 
 const DISABLE_COMMANDS: Readonly<Record<string, string>> = {
   ufw: 'ufw disable',
-  // Stopping the unit leaves its rules loaded, and its own `flush` would also delete those of Docker.
+  // Stopping the unit leaves its rules loaded, and its own `flush` would also delete Docker's rules.
   'netfilter-persistent':
     'systemctl disable --now netfilter-persistent && for tool in iptables ip6tables; do $tool -P INPUT ACCEPT && $tool -F INPUT; done',
 };

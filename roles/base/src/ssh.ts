@@ -15,8 +15,6 @@ import { portLines, SSHD_CONF } from './ssh-port.ts';
 type PreservedAccess = Pick<Access, 'allowUsers' | 'allowGroups' | 'byPassword' | 'moved'>;
 const NONE_KEPT: PreservedAccess = { allowUsers: [], allowGroups: [], byPassword: [] };
 
-export { SSHD_CONF };
-
 const yesNo = (value: boolean): string => (value ? 'yes' : 'no');
 const listDirective = (list: string, names: readonly string[]): readonly string[] =>
   names.length === 0 ? [] : [`${list} ${names.join(' ')}`];

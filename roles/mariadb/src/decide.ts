@@ -81,7 +81,7 @@ function refuseUnmovedData(where: string, from: string, to: string, isOccupied: 
   const each = `find ${from}/ -mindepth 1 -maxdepth 1 ! -name lost+found ! -path ${to} -exec`;
   // Between disks, an interrupted mv would leave neither directory complete.
   const copy = `install -d -o mysql -g mysql ${to} && ${each} cp -at ${to} {} + && sync && touch ${to}/.copied`;
-  // Repeating the command must not copy what is left of the old data over the new.
+  // Repeating the command must not copy the remaining old files over the live data.
   const move = `test ! -e ${to}/mysql && systemctl stop mariadb && ${copy} && sync && ${each} rm -r {} + && rm ${to}/.copied`;
   const advice = isOccupied
     ? `${to} already has files. If the command from a plan was interrupted, ${from} is still complete: move those files away. Otherwise stop mariadb, and leave the current data in only one of the two directories, including its hidden files. Then apply again`

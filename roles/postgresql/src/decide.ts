@@ -70,7 +70,7 @@ function refuseUnmovedData({ params, host }: Situation, { version, name, data: f
   const { data: to = from } = params;
   if (to === from) return;
   const stop = `systemctl stop postgresql@${version}-${name}`;
-  // Repeating the command must not copy what is left of the old data over the new.
+  // Repeating the command must not copy the remaining old files over the live data.
   const isFree = `test ! -e ${to}/global`;
   const each = `find ${from}/ -mindepth 1 -maxdepth 1 ! -name lost+found ! -path ${to} -exec`;
   // Between disks, an interrupted mv would leave neither directory complete.

@@ -167,11 +167,10 @@ export async function prepare(deps: PlanDeps, request: PrepareRequest): Promise<
   return { site, graph, evaluator, uses, decisions, notes, unselectedPackages, instances: scopeLocks(site, all) };
 }
 
-const firstInstanceOf = ({ hosts }: Graph, use: UseName): InstanceId | undefined =>
-  hosts
-    .get(use)
-    ?.slice(0, 1)
-    .map((host) => instanceId(use, host))[0];
+function firstInstanceOf({ hosts }: Graph, use: UseName): InstanceId | undefined {
+  const host = hosts.get(use)?.[0];
+  return host === undefined ? undefined : instanceId(use, host);
+}
 
 /** Claims the resources of an unselected instance, so that no other instance's leftovers or packages displace them. */
 async function claimFor(

@@ -64,7 +64,7 @@ export class ConnectionKeeper {
       writeFileSync(`${this.#path}.new`, JSON.stringify({ work, ...watched }), { mode: 0o600 });
       renameSync(`${this.#path}.new`, this.#path);
     } catch (error) {
-      // This agent can still undo the step, which may be the one that frees some space.
+      // The step may free some space, and this agent can still undo it.
       if (codeOf(error) !== 'ENOSPC') throw error;
     }
   }

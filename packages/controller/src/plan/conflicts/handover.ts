@@ -14,9 +14,8 @@ const IS_IN_CLUSTER = /^kubernetes\./;
 
 /**
  * Hands over resources that moved from one instance to another on the same host, or, if they are in a cluster, to
- * another host of their use. The previous owner's catalog lists
- * them, so the agent neither removes nor recreates them. The catalog recorded as applied omits that list, so the
- * handover does not affect the next plan.
+ * another host of their use. The previous owner's catalog lists them, so the agent neither removes nor recreates them.
+ * The catalog recorded as applied omits that list, so the handover does not affect the next plan.
  */
 export async function handOverResources(
   { database, blobs }: Pick<Services, 'database' | 'blobs'>,
