@@ -170,15 +170,19 @@ test('keeps retrying a busy server beyond the usual attempt limit', async () => 
   expect(requests).toHaveLength(8);
 });
 
-/** A script that downloads a file and prints its peak memory usage in KiB. */
+/**
+ * A script that downloads a file and prints its peak memory usage in KiB. It reads `VmHWM`, because on Linux a child
+ * inherits `maxRSS` from its parent, which would measure Jest.
+ */
 const DOWNLOAD_SCRIPT = `
-import { open } from 'node:fs/promises';
+import { open, readFile } from 'node:fs/promises';
 const { download } = await import(process.argv[1]);
 const [url, sha256, path] = process.argv.slice(2);
 const file = await open(path, 'w+');
 const source = { url: new URL(url), options: {} };
 await download(file, { source, sha256, maxBytes: 1e9, signal: AbortSignal.timeout(100_000), onProgress: () => {} });
-console.log((await file.stat()).size, process.resourceUsage().maxRSS);
+const [, peak] = /VmHWM:[^0-9]*([0-9]+)/.exec(await readFile('/proc/self/status', 'utf8'));
+console.log((await file.stat()).size, peak);
 `;
 
 test('downloads 300 MB with bounded memory', async () => {
