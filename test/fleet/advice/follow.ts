@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { attachDisk, type LoopDisk } from '../../lab/host/loop.ts';
 import { runScript } from '../contract/host.ts';
-import { type Fleet, out, startFleet } from '../harness/fleet.ts';
+import { type Fleet, type FleetOptions, out, startFleet } from '../harness/fleet.ts';
 import { failureOf, LONG_MS, longTest, outputOf, runIn } from '../harness/one-role.ts';
 import { installQuietly } from '../harness/web-services.ts';
 import { commandIn, type Declared, DISK, HOST, type Row, type Subject, siteText } from './row.ts';
@@ -37,13 +37,13 @@ async function followRow(subject: Subject, row: Row): Promise<void> {
 }
 
 /** Provokes each refusal that asks for work on the host, does what it says, and tries again. All rows share one host. */
-export function describeAdvice(subjects: readonly Subject[]): void {
+export function describeAdvice(subjects: readonly Subject[], options: Partial<FleetOptions> = {}): void {
   beforeAll(async () => {
     // The sites must be inside the repository, so that their imports resolve.
     folder = mkdtempSync(join(import.meta.dirname, '../sites/changed-'));
     const cachedPackages = [...new Set(subjects.flatMap(({ packages = [], cached = [] }) => [...packages, ...cached]))];
     // Debian 13 is the first release with Compose 2.
-    fleet = await startFleet({ hosts: [HOST], suite: 'trixie', cachedPackages });
+    fleet = await startFleet({ hosts: [HOST], suite: 'trixie', cachedPackages, ...options });
     disk = await attachDisk(host(), 64 * 1024 ** 2);
     await out(host(), 'ln', '-s', disk.device, DISK);
   }, LONG_MS);
