@@ -1,6 +1,6 @@
 import { artifact } from '../artifacts/artifact.ts';
 import type { CommandResult } from '../lab/machine/command.ts';
-import { during } from './harness/fleet.ts';
+import { during, enrol, out } from './harness/fleet.ts';
 import { type ObjectsFleet, startObjectsFleet } from './harness/kube-objects-fleet.ts';
 
 /** Tests objects in a real cluster, applied from its control plane. The tests run in order and share one cluster. */
@@ -160,6 +160,25 @@ test('keeps an object that another host has taken over, and removes the rest', a
   expect(left).toContain('configmap/two\n');
   expect(left).not.toMatch(/one|three/);
 }, 300_000);
+
+test('keeps the objects when their use moves to another host, and back', async () => {
+  const { fleet } = cluster;
+  await fleet.lab.addHosts(['admin-1']);
+  const admin = fleet.host('admin-1');
+  await enrol(fleet.controller, admin);
+  await admin.copyTo((await artifact('kubernetes-node')).path, '/srv/node.tar.gz');
+  await out(admin, 'tar', '-C', '/srv', '-xf', '/srv/node.tar.gz');
+  await out(admin, 'cp', '/srv/kubernetes/node/bin/kubectl', '/usr/local/bin');
+  await out(admin, 'mkdir', '/etc/kubernetes');
+  await admin.writeFile('/etc/kubernetes/admin.conf', await cluster.sh('cat /etc/kubernetes/admin.conf'));
+  const ids = () => inShop('get', 'deployment/web', 'secret/database', '--output=jsonpath={.items[*].metadata.uid}');
+  await apply();
+  const before = await ids();
+  await apply(["'control-1': {}", "'admin-1': {}"], ["on(['control-1']", "on(['admin-1']"]);
+  expect(await ids()).toBe(before);
+  await apply();
+  expect(await ids()).toBe(before);
+}, 600_000);
 
 describe("a role's job", () => {
   const applied = async (...changes: Changes): Promise<string> => {

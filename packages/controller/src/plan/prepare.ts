@@ -152,8 +152,8 @@ export async function prepare(deps: PlanDeps, request: PrepareRequest): Promise<
   const decisions = [...uses.values()].flatMap(({ decision }) => decision ?? []);
   const isSelected = ({ instance }: PreparedInstance) => isChosen(partsOfInstance(presentName(site, instance)).use);
   const gone = former.gone.filter((removed) => (limited?.has(removed.host) ?? true) && isSelected(removed));
-  const all = await handOverResources(services, site.name, claims, [...instances, ...gone], (removed) =>
-    firstInstanceOf(graph, partsOfInstance(presentName(site, removed)).use),
+  const all = await handOverResources(services, site.name, claims, [...instances, ...gone], (instance) =>
+    instancesOf(graph, partsOfInstance(presentName(site, instance)).use),
   );
   const chosen = [...uses.values()].filter(({ use }) => isChosen(use));
   const siteNotes = [former.notes, declaredOnly(site, graph), unlistedHostNotes(services, site)].flat();
@@ -167,10 +167,8 @@ export async function prepare(deps: PlanDeps, request: PrepareRequest): Promise<
   return { site, graph, evaluator, uses, decisions, notes, unselectedPackages, instances: scopeLocks(site, all) };
 }
 
-function firstInstanceOf({ hosts }: Graph, use: UseName): InstanceId | undefined {
-  const host = hosts.get(use)?.[0];
-  return host === undefined ? undefined : instanceId(use, host);
-}
+const instancesOf = ({ hosts }: Graph, use: UseName): readonly InstanceId[] =>
+  (hosts.get(use) ?? []).map((host) => instanceId(use, host));
 
 /** Claims the resources of an unselected instance, so that no other instance's leftovers or packages displace them. */
 async function claimFor(

@@ -30,6 +30,9 @@ afterEach(async () => {
 const file = (key: string): Declared =>
   ({ kind: 'file', key, params: { path: key }, source: { file: 's', line: 1, column: 1 } }) as unknown as Declared;
 
+const release = (key: string) =>
+  key.startsWith('/') ? file(key) : ({ ...file(key), kind: 'kubernetes.release' } as Declared);
+
 async function catalogOf(instance: string, paths: readonly string[], declare = file): Promise<Sha256> {
   const defaults = { formerly: [], undo: null, secrets: [] };
   const catalog = { schema: 'rolecall/catalog/1', instance, ...defaults, resources: paths.map(declare) };
@@ -60,7 +63,7 @@ async function passing(site: Readonly<Record<string, readonly string[]>>): Promi
       } as unknown as PreparedInstance;
     }),
   );
-  const after = await handOverResources({ database, blobs }, 's', claims, instances, () => undefined);
+  const after = await handOverResources({ database, blobs }, 's', claims, instances, () => []);
   expect(after.map(({ becomes }) => becomes)).toEqual(instances.map(({ becomes }) => becomes));
   return Object.fromEntries(
     await Promise.all(
@@ -101,8 +104,6 @@ test.each([
   ['those that the new host declares', true, ['web']],
   ['all, if the new host is not in the plan', false, ['web', 'dropped']],
 ])("a removed host leaves a cluster's releases in place: %s", async (_, isPlanned, kept) => {
-  const release = (key: string) =>
-    key.startsWith('/') ? file(key) : ({ ...file(key), kind: 'kubernetes.release' } as Declared);
   await recordApplied('charts@a', ['web', 'dropped', '/chart'], release);
   const claims = new Claims();
   if (isPlanned) claims.add('b' as HostName, 'charts' as UseName, ['web', '/chart'].map(release));
@@ -110,9 +111,22 @@ test.each([
     { instance: 'charts@a', host: 'a', catalog: await catalogOf('charts@a', []), formerly: [], gone: true },
     ...(isPlanned ? [{ instance: 'charts@b', host: 'b', catalog: await catalogOf('charts@b', []), formerly: [] }] : []),
   ] as unknown as PreparedInstance[];
-  const [old] = await handOverResources({ database, blobs }, 's', claims, instances, () => 'charts@b' as InstanceId);
+  const [old] = await handOverResources({ database, blobs }, 's', claims, instances, () => ['charts@b' as InstanceId]);
   const { elsewhere } = JSON.parse(Buffer.from((await blobs.get(old?.catalog as Sha256)) ?? []).toString('utf8'));
   expect(elsewhere).toEqual(kept.map((key) => ({ id: `kubernetes.release:${key}`, instance: 'charts@b' })));
+});
+
+test('a host that stays in its use passes a release to whichever member declares it now', async () => {
+  await recordApplied('charts@a', ['web', 'dropped'], release);
+  const claims = new Claims();
+  claims.add('c' as HostName, 'charts' as UseName, [release('web')]);
+  const members = ['charts@a', 'charts@b', 'charts@c'] as InstanceId[];
+  const instances = [
+    { instance: 'charts@a', host: 'a', catalog: await catalogOf('charts@a', []), formerly: [] },
+  ] as unknown as PreparedInstance[];
+  const [old] = await handOverResources({ database, blobs }, 's', claims, instances, () => members);
+  const { elsewhere } = JSON.parse(Buffer.from((await blobs.get(old?.catalog as Sha256)) ?? []).toString('utf8'));
+  expect(elsewhere).toEqual([{ id: 'kubernetes.release:web', instance: 'charts@c' }]);
 });
 
 test('keeps artifacts referenced by a catalog that hands resources over', async () => {

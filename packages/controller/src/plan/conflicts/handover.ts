@@ -22,24 +22,28 @@ export async function handOverResources(
   site: string,
   claims: Claims,
   instances: readonly PreparedInstance[],
-  successorOf: (removed: InstanceId) => InstanceId | undefined,
+  membersOf: (instance: InstanceId) => readonly InstanceId[],
 ): Promise<readonly PreparedInstance[]> {
   const applied = await appliedOf(database, site);
-  const isTakenBy = (successor: InstanceId, id: string): boolean =>
-    claims.claimantOf(partsOfInstance(successor).host, id) !== undefined ||
-    // The successor is not in this plan, so its resources are unknown.
-    !instances.some(({ instance, catalog }) => instance === successor && catalog !== null);
+  const planned = new Set(instances.flatMap(({ instance, catalog }) => (catalog === null ? [] : instance)));
+  const successorOf = ({ instance, gone }: PreparedInstance, id: string): InstanceId | undefined =>
+    membersOf(instance).find(
+      (member) =>
+        claims.claimantOf(partsOfInstance(member).host, id) !== undefined ||
+        // The resources of a member that is not in this plan are unknown.
+        (gone && !planned.has(member)),
+    );
   return mapWithConcurrency(instances, async (prepared) => {
     const { instance, host, catalog, formerly } = prepared;
     const former = [instance, ...formerly].flatMap((name) => applied.get(name) ?? []);
     if (catalog === null || former.every((hash) => hash === catalog)) return prepared;
     const own = new Set(await idsIn(blobs, catalog));
     const passed = [...new Set(await flatMapAsync(former, async (hash) => idsIn(blobs, hash)))].flatMap((id) => {
-      const successor = prepared.gone && IS_IN_CLUSTER.test(id) ? successorOf(instance) : undefined;
-      if (successor !== undefined && isTakenBy(successor, id)) return [{ id, instance: successor }];
-      const use = own.has(id) ? undefined : claims.claimantOf(host, id);
-      const newOwner = use === undefined ? instance : instanceId(use, host);
-      return newOwner === instance ? [] : [{ id, instance: newOwner as InstanceId }];
+      if (own.has(id)) return [];
+      const use = claims.claimantOf(host, id);
+      const successor = IS_IN_CLUSTER.test(id) ? successorOf(prepared, id) : undefined;
+      const newOwner = use === undefined ? successor : instanceId(use, host);
+      return newOwner === undefined || newOwner === instance ? [] : [{ id, instance: newOwner }];
     });
     return passed.length === 0
       ? prepared
