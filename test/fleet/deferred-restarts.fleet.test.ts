@@ -40,3 +40,16 @@ test('a deferred restart appears in every plan and happens only on request', asy
   expect(await mainPid()).not.toBe(before);
   expect((await plan()).stdout).not.toContain('was deferred');
 }, 300_000);
+
+test("a restart succeeds although earlier ones have used up the unit's start limit", async () => {
+  const limit = '[Unit]\nStartLimitIntervalSec=1h\nStartLimitBurst=2\n';
+  await out(fleet.host('po-1'), 'mkdir', '-p', '/etc/systemd/system/relay.service.d');
+  await fleet.host('po-1').writeFile('/etc/systemd/system/relay.service.d/limit.conf', limit);
+  for (const args of [['daemon-reload'], ['reset-failed', 'relay'], ['restart', 'relay'], ['restart', 'relay']]) {
+    await out(fleet.host('po-1'), 'systemctl', ...args);
+  }
+  const before = await mainPid();
+  using site = changedSite(SITE, ["text: 'one'", "text: 'three'"]);
+  await applied(site.path, '--restart', 'relay');
+  expect([before, '0\n']).not.toContain(await mainPid());
+}, 300_000);

@@ -445,11 +445,12 @@ test.each<[string, KnownKind, Back]>([
         pendingRestarts: { app: [{ action: 'restart', because: 'file:/x' }] },
         commands: [
           { argv: ['systemctl', 'show', '…'], stdout: unitProperties('active', 'enabled') },
+          { argv: ['systemctl', 'reset-failed', 'app.service'] },
           { argv: ['systemctl', 'restart', 'app.service'] },
         ],
       },
       prior: { state: { enabled: true, running: true } },
-      done: ['systemctl restart app.service'],
+      done: ['systemctl reset-failed app.service', 'systemctl restart app.service'],
     },
   ],
   [

@@ -67,8 +67,9 @@ async function commandsFor(host: Host, { params, found }: Change, units: Units):
   const enable =
     params.enabled === undefined || enabledMatches ? [] : [act(params.enabled ? 'enable' : 'disable', id, 'enabled')];
   const action = actionFor(params, unit, await pendingRestarts(host, keyOf(params.name)));
-  const clear =
-    action === 'start' && unit.get('ActiveState') === 'failed' ? [act('reset-failed', name, 'nothing')] : [];
+  // Restarts count towards systemd's start limit too, and one that hits it leaves a healthy service stopped.
+  const resetsLimit = action === 'restart' || (action === 'start' && unit.get('ActiveState') === 'failed');
+  const clear = resetsLimit ? [act('reset-failed', name, 'nothing')] : [];
   const isUnmasked = !isMasked(unit);
   const isTemporary = isMaskedUntilReboot(unit);
   // `--now` saves a process, but does not start a service that has only an init script.

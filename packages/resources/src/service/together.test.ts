@@ -31,6 +31,7 @@ const given: Given = {
       when: { fell: '1' },
     },
     { argv: ['systemctl', 'show', '…'], stdout: [`${unit('good', 'active', 1)}\n\n${unit('bad', 'active', 1)}`] },
+    { argv: ['systemctl', 'reset-failed', '…'] },
     { argv: ['systemctl', 'restart', 'good.service'] },
     { argv: ['systemctl', 'restart', 'bad.service'], later: [{ afterMs: 1_000, marks: { fell: '1' } }] },
     { argv: ['journalctl', '…'], stdout: ['no such file'] },
@@ -56,7 +57,10 @@ test('skips the remaining services after one fails to start', async () => {
   const host = new FakeHost({ ...given, commands: [failing, ...(given.commands ?? [])] });
   const [good, bad] = [changeOf('good'), changeOf('bad')];
   await expect(serviceProvider.write(host, [bad, good])).rejects.toMatchObject({ concerns: [bad.params] });
-  expect(host.commands.map(({ argv }) => argv.join(' '))).toEqual(['systemctl restart bad.service']);
+  expect(host.commands.map(({ argv }) => argv.join(' '))).toEqual([
+    'systemctl reset-failed bad.service',
+    'systemctl restart bad.service',
+  ]);
   expect(await pendingRestarts(host, 'good')).toHaveLength(1);
 });
 
