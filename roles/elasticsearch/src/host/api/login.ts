@@ -1,6 +1,9 @@
 import type { ProgramContext } from '@rolecall/roles/program';
-import { PASSWORD } from '../../paths.ts';
+import { CONFIG, MEMBER_SETTINGS, PASSWORD } from '../../paths.ts';
 import type { Transport } from './transport.ts';
+
+/** The reset tool logs in through the file realm, and fails if its two files do not exist. */
+export const PASSWORD_ADVICE = `Put the cluster's password in the site, or set the site's password on a node with: (. ${MEMBER_SETTINGS} && cd ${CONFIG} && touch users users_roles && $home/bin/elasticsearch-reset-password -u elastic -i)`;
 
 /** Returns undefined if the file does not exist, as on a node without security. */
 export async function readPassword({ files, redact }: ProgramContext, path = PASSWORD): Promise<string | undefined> {

@@ -153,6 +153,14 @@ test('a server that keeps crashing is reported with its errors', async () => {
   expect(error?.message).toBe('es-1 keeps crashing: Exception: unknown setting');
 });
 
+test('a server that keeps rejecting the password is reported with a way to reset it', async () => {
+  const { error } = await runScenario({
+    prepare: ({ cluster }) => Object.assign(cluster, { password: 'unknown' }),
+    run: settle,
+  });
+  expect(error?.message).toContain('elasticsearch-reset-password');
+});
+
 test.each([false, true])('drain warns of a transient setting (allowDowntime: %s)', async (allowDowntime) => {
   const outputWith = async (transient: object) => {
     const prepare = ({ cluster }: World) => Object.assign(cluster, { transient });

@@ -1,5 +1,6 @@
 import { ConnectionError, ProgramError } from '@rolecall/roles/program';
-import { failureOf, ifRequestFails, isRequestError } from '../api/errors.ts';
+import { failureOf, hasStatus, ifRequestFails, isRequestError } from '../api/errors.ts';
+import { PASSWORD_ADVICE } from '../api/login.ts';
 import type { Session } from '../session.ts';
 
 const MAX_RESTARTS = 3;
@@ -30,8 +31,12 @@ export async function waitForServer<T>(session: Session, failure: string, reques
   return session
     .retry(() => request().catch(checkCrashes), { timeout: '5m', interval: '2s', when: isRequestError })
     .catch(
-      ifRequestFails(({ message }) => {
-        throw new ProgramError(`${name} ${failure} within five minutes: see journalctl -u elasticsearch\n${message}`);
+      ifRequestFails((error) => {
+        // A node without a master may reject the right password too, so this cannot fail any earlier.
+        const detail = hasStatus(error, 401)
+          ? `It rejects the password of elastic. If it has a master, that password was changed by hand. ${PASSWORD_ADVICE}`
+          : error.message;
+        throw new ProgramError(`${name} ${failure} within five minutes: see journalctl -u elasticsearch\n${detail}`);
       }),
     );
 }

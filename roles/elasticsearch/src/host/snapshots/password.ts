@@ -1,9 +1,9 @@
 // The password of `elastic` is cluster data, so both a change and a restore can invalidate the one on disk.
 import { ProgramError } from '@rolecall/roles/program';
-import { MEMBER_SETTINGS, PASSWORD } from '../../paths.ts';
+import { PASSWORD } from '../../paths.ts';
 import { type Client, runningVersion } from '../api/client.ts';
 import { failureOf, hasStatus, isRequestError, type RequestError } from '../api/errors.ts';
-import { readPassword } from '../api/login.ts';
+import { PASSWORD_ADVICE, readPassword } from '../api/login.ts';
 import type { SnapshotSession } from './api.ts';
 
 /** Returns undefined if the node accepts the client's credentials. */
@@ -36,7 +36,7 @@ async function storePassword({ api }: SnapshotSession, password: string): Promis
 export async function changePassword(session: SnapshotSession): Promise<void> {
   if (hasStatus(await tryLogin(session.client), 401)) {
     throw new ProgramError(
-      `the cluster accepts neither the site's password for elastic nor the previous one. Put the cluster's password in the site, or set the site's password on a node with: (. ${MEMBER_SETTINGS} && $home/bin/elasticsearch-reset-password -u elastic -i)`,
+      `the cluster accepts neither the site's password for elastic nor the previous one. ${PASSWORD_ADVICE}`,
     );
   }
   await storePassword(session, await sitePassword(session));
