@@ -45,7 +45,7 @@ function refuseForeign(host: string, { left, running, folders }: ForeignInstall)
       : `${host} is running Cassandra with ${where} (process ${running.join(', ')})`;
   return refuse(
     `${is}, which this role did not set up. To take it over, run it as the user cassandra in cassandra.service ` +
-      `(${HOW_TO}). If the data is not needed, stop that Cassandra and move the data elsewhere`,
+      `(${HOW_TO}). If the data is not needed, stop and disable that Cassandra, and move the data elsewhere`,
     'bad_site',
   );
 }
