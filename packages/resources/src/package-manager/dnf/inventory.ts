@@ -23,7 +23,7 @@ export async function installedRpms(host: Host, names?: readonly string[]): Prom
       'listing the installed packages failed',
       LIST_RPMS,
       completed,
-      'Run "rpm --verifydb" on the host. If the database is damaged, copy /var/lib/rpm, and then run "rpm --rebuilddb".',
+      'If rpm reports a damaged header or database, copy /var/lib/rpm, and then run "rpm --rebuilddb" on the host.',
     );
   const selected = names && new Set(names.map(canonicalRpmName));
   return parseRpms(completed.stdout).filter(({ name }) => selected?.has(name) ?? true);
