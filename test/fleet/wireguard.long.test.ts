@@ -74,6 +74,16 @@ longTest('an offline host stays a peer under --limit, and returns after a reboot
   expect(await outputOf(fleet, ...apply('a+b+c'))).not.toMatch(CHANGED);
 });
 
+longTest('a cloned host joins with its own key after the advice to delete the copy', async () => {
+  const keyOf = (name: Name) => fleet.host(name).readFile('/etc/wireguard/wg0.rolecall-key');
+  await fleet.host('c').writeFile('/etc/wireguard/wg0.rolecall-key', await keyOf('a'));
+  expect(await failureOf(fleet, ...apply('a+b+c'))).toContain('delete /etc/wireguard/*.rolecall-key and apply');
+  await runScript(fleet.host('c'), 'rm /etc/wireguard/*.rolecall-key');
+  await outputOf(fleet, ...apply('a+b+c', '--limit', 'c'));
+  await outputOf(fleet, ...apply('a+b+c'));
+  expect([(await keyOf('c')) === (await keyOf('a')), await ping('c', 'a')]).toEqual([false, true]);
+});
+
 longTest('a removed host loses its access, and a blocked port fails the apply', async () => {
   await outputOf(fleet, ...apply('a+b'));
   expect([await peersOf('a'), await ping('c', 'a')]).toEqual([[ADDRESSES.b], false]);
