@@ -7,6 +7,7 @@ import { CONTROL_PLANE, type KubernetesFleet, startKubernetesFleet } from './har
 /** Tests clusters that were created manually or that use an external etcd. */
 const WORKER = 'worker-1';
 const SECOND_CLUSTER = 'control-2';
+const KUBEADM_FLAGS = '/var/lib/kubelet/kubeadm-flags.env';
 
 let kubernetes: KubernetesFleet;
 let fleet: Fleet;
@@ -46,7 +47,11 @@ test('adopts a cluster created with kubeadm, keeping its nodes and network', asy
   const ranges = `endpoint: '${address}', pods: '${BY_HAND.pods}', services: '${BY_HAND.services}'`;
   expect(await refused(ranges)).toContain("set network: 'plugin'");
   using site = kubernetes.site(worker, withParams(`${ranges}, network: 'plugin'`));
+  await fleet.host(WORKER).writeFile('/etc/default/kubelet', 'KUBELET_EXTRA_ARGS=--max-pods=50\n');
+  await expect(applySite(fleet, site.path)).rejects.toThrow(`Add them to ${KUBEADM_FLAGS}`);
+  await out(fleet.host(WORKER), 'sed', '-i', 's/"$/ --max-pods=50"/', KUBEADM_FLAGS);
   await applySite(fleet, site.path);
+  expect(await out(fleet.host(WORKER), 'pgrep', '-a', '-x', 'kubelet')).toContain('--max-pods=50');
   expect(await nodes()).toBe(before);
   expect(await fleet.host(WORKER).readFile('/etc/cni/net.d/10-by-hand.conflist')).toContain('by-hand');
   expect((await applySite(fleet, site.path)).stdout).not.toMatch(/changed=|failed=|skipped=|changed$/m);
