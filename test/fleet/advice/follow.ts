@@ -5,7 +5,7 @@ import { runScript } from '../contract/host.ts';
 import { type Fleet, type FleetOptions, out, startFleet } from '../harness/fleet.ts';
 import { failureOf, LONG_MS, longTest, outputOf, runIn } from '../harness/one-role.ts';
 import { installQuietly } from '../harness/web-services.ts';
-import { commandIn, type Declared, DISK, HOST, type Row, type Subject, siteText } from './row.ts';
+import { commandIn, type Declared, DISK, HOST, type Row, type Step, type Subject, siteText } from './row.ts';
 
 let fleet: Fleet;
 let disk: LoopDisk;
@@ -20,23 +20,35 @@ function writeSite(subject: Subject, declared: Declared): string {
 }
 
 async function followRow(subject: Subject, row: Row): Promise<void> {
-  const applyArgs = (declared: Declared) => ['apply', writeSite(subject, declared), '-y'];
-  if (row.applied !== undefined) await outputOf(fleet, ...applyArgs(row.applied));
-  const command = row.command?.(runIn(await outputOf(fleet, ...applyArgs(row.site))));
-  if (row.provoke !== undefined) await runScript(host(), row.provoke);
-  const refused = command ?? (row.warnsIn === 'plan' ? ['plan', writeSite(subject, row.site)] : applyArgs(row.site));
-  const output = await (row.warnsIn ? outputOf : failureOf)(fleet, ...refused);
-  expect(output).toContain(row.says);
-  const message = output.slice(output.lastIndexOf(row.says));
-  await runScript(
-    host(),
-    (row.follow ?? 'ADVISED').replace('ADVISED', () => commandIn(message)),
-  );
-  expect(await outputOf(fleet, ...(command ?? applyArgs(row.corrected ?? row.site)))).not.toContain(row.says);
-  expect((await out(host(), 'sh', '-ec', row.probe)).trim().replace(/\s+/g, ' ')).toBe(row.expected);
+  const target = fleet.host(row.host ?? HOST);
+  const run = (script: string) => runScript(target, script);
+  const site = (declared: Declared) => writeSite(subject, declared);
+  const controller = (...args: readonly string[]) => outputOf(fleet, ...args);
+  const applyArgs = (declared: Declared) => ['apply', site(declared), '-y'];
+  const apply = (declared: Declared) => controller(...applyArgs(declared));
+  const take = (step: Step, message = '') =>
+    typeof step === 'string'
+      ? run(step.replace('ADVISED', () => commandIn(message)))
+      : step({ fleet, message, run, site, apply, controller });
+
+  if (row.applied !== undefined) await apply(row.applied);
+  const runId = row.command && !row.isUnapplied ? runIn(await apply(row.site)) : '';
+  await take(row.provoke ?? ':');
+  const command = (declared: Declared) => row.command?.(runId, site(declared));
+  let declared = row.site;
+  for (const { says, follow = 'ADVISED', corrected } of [row, ...(row.next ?? [])]) {
+    const refused = command(declared) ?? (row.warnsIn === 'plan' ? ['plan', site(declared)] : applyArgs(declared));
+    const output = await (row.warnsIn ? outputOf : failureOf)(fleet, ...refused);
+    expect(output).toContain(says);
+    await take(follow, output.slice(output.lastIndexOf(says)));
+    declared = corrected ?? declared;
+  }
+  const retry = (row.abandonsCommand ? undefined : command(declared)) ?? applyArgs(declared);
+  expect(await controller(...retry)).not.toContain(row.says);
+  expect((await out(target, 'sh', '-ec', row.probe)).trim().replace(/\s+/g, ' ')).toBe(row.expected);
 }
 
-/** Provokes each refusal that asks for work on the host, does what it says, and tries again. All rows share one host. */
+/** Provokes each refusal that asks for work on the host, does what it says, and tries again. All rows share the hosts. */
 export function describeAdvice(subjects: readonly Subject[], options: Partial<FleetOptions> = {}): void {
   beforeAll(async () => {
     // The sites must be inside the repository, so that their imports resolve.
@@ -59,7 +71,7 @@ export function describeAdvice(subjects: readonly Subject[], options: Partial<Fl
 
     beforeAll(async () => {
       if (packages.length > 0) await installQuietly(host(), packages);
-      await (typeof prepare === 'string' ? runScript(host(), prepare) : prepare(host()));
+      await (typeof prepare === 'string' ? runScript(host(), prepare) : prepare(host(), fleet));
     }, LONG_MS);
 
     for (const row of rows) longTest(`applies after the advice to ${row.advice}`, () => followRow(subject, row));
