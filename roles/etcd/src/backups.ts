@@ -109,7 +109,10 @@ function recreate(context: RestoreContext, options: { readonly noReturn?: string
     ...members.map((host, index) =>
       step.require(`empty-${index + 1}`, `${host.name} has no data`, {
         on: host,
-        ask: ask.file(DATABASE, { absent: 'holds', until: () => `stop etcd there and move ${DATA}/member away` }),
+        ask: ask.command(['test', '!', '-e', DATABASE], {
+          reads: 'everything',
+          until: ({ exitCode }) => exitCode === 0 || `stop etcd there and move ${DATA}/member away`,
+        }),
       }),
     ),
     // With the backup in its name, the step runs again if the recipe is resumed with another backup.

@@ -127,8 +127,8 @@ describe('etcd recipes', () => {
         step: 'restore-empty-1',
         answer,
       } as never);
-    expect(judge({ is: 'absent', reason: 'it is not there' })).toEqual({ holds: true, why: '' });
-    expect(judge({ is: 'value', value: { size: 1, mode: 0o600, content: '' } })).toMatchObject({ holds: false });
+    expect(judge({ is: 'value', value: { exitCode: 0, stdout: '', stderr: '' } })).toEqual({ holds: true, why: '' });
+    expect(judge({ is: 'value', value: { exitCode: 1, stdout: '', stderr: '' } })).toMatchObject({ holds: false });
   });
 
   test('drill like a restore but reversibly, and compare every member with the snapshot', () => {
