@@ -89,7 +89,7 @@ function checkKnown(members: readonly Member[], { peerUrls }: TopologyParams): v
     if (wanted === undefined) {
       refuse(
         `${name} is a member of the cluster but is not declared in the site: add it back, then remove it with "controller decommission USE@${name}". ` +
-          `If its host is lost, run on another member: ${MEMBER} take-out ${name} ${peers[0]}`,
+          `If its host is lost, run "controller hosts revoke ${name}", and then on another member: ${MEMBER} take-out ${name} ${peers[0]}`,
         'bad_site',
       );
     }
