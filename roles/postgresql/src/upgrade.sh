@@ -7,7 +7,7 @@ check_upgradable() {
   problems=$(sql "SELECT 'An upgrade would drop the replication slot ' || slot_name FROM pg_replication_slots;
     SELECT 'An upgrade would cut off the replica ' || coalesce(host(client_addr), application_name) FROM pg_stat_replication;
     SELECT 'An upgrade would stop the subscription ' || subname FROM pg_subscription;
-    SELECT 'Move ' || setting || ' to $1/pg_hba.conf, remove the setting hba_file, and restart the server first'
+    SELECT 'Move ' || setting || ' to $1/pg_hba.conf, set hba_file to that path, and restart the server first'
     FROM pg_settings WHERE name = 'hba_file' AND setting <> '$1/pg_hba.conf'")
   [ -z "$problems" ] || die "$problems"
 }
@@ -18,7 +18,7 @@ check_preloaded_libraries() {
   for library in ${libraries//[,\"]/ }; do
     library=${library#\$libdir/}
     [[ $library == /* || -e ${bin%/bin}/lib/${library%.so}.so ]] ||
-      die "The server preloads $library, which PostgreSQL $version lacks. Install its package for that version, or remove it from shared_preload_libraries and restart the server first."
+      die "The server preloads $library, which PostgreSQL $version lacks. Install its package for that version. Or remove it from shared_preload_libraries, restart the server, and uninstall its present package."
   done
 }
 
