@@ -109,7 +109,7 @@ function refuseLostPools(answers: Observed, pools: readonly Pool[]): void {
         : `${blank.length} of the ${drives.length} drives in MinIO pool ${index + 1} are empty (on ${hostsOf(blank)})`;
     throw new RoleError(
       'no_majority',
-      `${which}, but they had data before: mount them again. To start from scratch, apply the site once without this role first. To use a backup, run controller restore USE`,
+      `${which}, but they had data before: mount them again. To start from scratch, apply the site once without this role first. To use a backup, run controller restore USE --from latest`,
     );
   }
 }

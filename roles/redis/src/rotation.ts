@@ -16,7 +16,8 @@ export function withRotatedPasswords(params: Params): Params {
     if (alsoAccept === undefined) return account;
     if (account.alsoAccept instanceof Secret)
       refuse(
-        `${account.password.name} cannot be rotated while \`alsoAccept\` is set. Remove it and apply first`,
+        `${account.password.name} cannot be rotated while \`alsoAccept\` is set. ` +
+          `Run "controller secrets rotate ${account.password.name} --abort", and then remove it and apply`,
         'bad_params',
       );
     return { ...account, alsoAccept };
