@@ -49,8 +49,6 @@ export interface Row {
   readonly command?: (run: string, site: string) => readonly string[];
   /** The command takes `site` as an argument, so it is not applied first. */
   readonly isUnapplied?: true;
-  /** The advice is an alternative to the command, so an apply follows it. */
-  readonly abandonsCommand?: true;
   /** A part of the message, before any command that it suggests. */
   readonly says: string;
   /** The command that shows the message as a warning. By default, it is the error of an apply. */
