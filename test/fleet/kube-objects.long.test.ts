@@ -171,6 +171,7 @@ test('keeps the objects when their use moves to another host, and back', async (
   await out(admin, 'cp', '/srv/kubernetes/node/bin/kubectl', '/usr/local/bin');
   await out(admin, 'mkdir', '/etc/kubernetes');
   await admin.writeFile('/etc/kubernetes/admin.conf', await cluster.sh('cat /etc/kubernetes/admin.conf'));
+  await out(admin, 'sh', '-c', `echo '${fleet.host('control-1').address} control-plane.internal' >>/etc/hosts`);
   const ids = () => inShop('get', 'deployment/web', 'secret/database', '--output=jsonpath={.items[*].metadata.uid}');
   await apply();
   const before = await ids();
