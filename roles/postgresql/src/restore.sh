@@ -40,7 +40,7 @@ check_timeline() {
   timeline=$(control_value "$data" "Latest checkpoint's TimeLineID")
   start=$(field backup-archive-start "$chosen")
   ((timeline >= 16#${start:0:8})) ||
-    die "The last backup follows a restore that $data does not contain. Restore with a time or with --with backup=$chosen_label, or stop $unit and move $data away."
+    die "The last backup follows a restore that $data does not contain. To keep the changes in $data, take a backup first. To return to the restored data without them, restore with a time or with --with backup=$chosen_label, or stop $unit and move $data away."
 }
 
 secure_latest_changes() {
@@ -91,12 +91,16 @@ last_archived_timeline() {
 
 # The highest timeline, which is PostgreSQL's default, may come from a restore that was abandoned.
 follow_live_timeline() {
-  local timeline
+  local timeline start
   if [ "$guard_verdict" = refused ] || ! timeline=$(previous_value "$aside" "$data" "Latest checkpoint's TimeLineID"); then
     timeline=$(last_archived_timeline)
   fi
+  start=$(field backup-archive-start "$chosen")
+  # The data from before a restore archives to its old timeline if it is started again. Recovery cannot go back to that.
+  ((timeline >= 16#${start:0:8})) ||
+    warn restore_incomplete "The data from before an earlier restore ran again after the backup $chosen_label, and its changes are not restored." 'keep that data if you need them'
   # A number needs a history file, which is not in the archive if the server was promoted before it had backups.
-  if grep -qx "START TIMELINE: $timeline" "$data/backup_label"; then timeline=current; fi
+  ((timeline > 16#${start:0:8})) || timeline=current
   echo "recovery_target_timeline = '$timeline'" >>"$data/postgresql.auto.conf"
 }
 
