@@ -21,7 +21,7 @@ import { restoreNotes } from './modules.ts';
 import type { Params } from './params.ts';
 import { BACKUPS } from './paths.ts';
 import { exportScript } from './programs.ts';
-import type { Decision } from './topology.ts';
+import { type Decision, STANDALONE_ADVICE } from './topology.ts';
 
 type Context = RecipeContext<Params, Decision>;
 
@@ -66,7 +66,7 @@ function requireOthers(staying: readonly Host[], action: string): readonly Host[
   if (staying.length > 1) return staying;
   throw new RoleError(
     'bad_params',
-    `a standalone Redis cannot be ${action}, because it has no replica to take over. Restore a backup on the new host instead`,
+    `a standalone Redis cannot be ${action}, because it has no replica to take over. ${STANDALONE_ADVICE}`,
   );
 }
 

@@ -32,8 +32,16 @@ export interface Decision extends VersionDecision, UpgradeDecision, ModuleDecisi
 
 const noMajority = (message: string): never => refuse(message, 'no_majority');
 
+export const STANDALONE_ADVICE =
+  'To use another host, take a backup if you still can, and apply the site once without this role. Then assign the role to the new host, and restore the backup with --site';
+
 /** Rejects a quorum or replica count that a cluster of this size cannot satisfy. */
-function checkWanted({ quorum, minReplicas }: TopologyParams, members: number): void {
+function checkWanted({ quorum, minReplicas }: TopologyParams, members: number, isFormed: boolean): void {
+  // The plan to move a standalone server has two members, and this runs before the recipe can refuse it.
+  if (isFormed && members === 2 && (quorum > 1 || minReplicas > 0))
+    refuse(
+      `two members tolerate no failure, so a standalone Redis cannot be moved or get just one replica. ${STANDALONE_ADVICE}`,
+    );
   if (quorum > members) refuse(`sentinel.quorum is ${quorum}, but there are only ${members} sentinels`, 'bad_params');
   if (members > 1 && quorum === members) {
     refuse(
@@ -111,7 +119,7 @@ function checkPrimary(
 export function decide(view: View & { readonly answers: Observed; readonly wanted: TopologyParams }): Decision {
   const { answers, peers, record, wanted } = view;
   const formed = record?.formed === true;
-  checkWanted(wanted, peers.length);
+  checkWanted(wanted, peers.length, formed);
   const limit = memoryLimit(answers, wanted.maxMemory);
   if (formed) checkMajority(view, answers);
   const live = valuesByHost(answers.primary).length > 0;

@@ -43,7 +43,7 @@ async function followRow(subject: Subject, row: Row): Promise<void> {
     await take(follow, output.slice(output.lastIndexOf(says)));
     declared = corrected ?? declared;
   }
-  const retry = command(declared) ?? applyArgs(declared);
+  const retry = row.instead?.(site(declared)) ?? command(declared) ?? applyArgs(declared);
   expect(await controller(...retry)).not.toContain(row.says);
   expect((await out(target, 'sh', '-ec', row.probe)).trim().replace(/\s+/g, ' ')).toBe(row.expected);
 }

@@ -1,5 +1,8 @@
+import { runScript } from '../contract/host.ts';
+import { enrol } from '../harness/fleet.ts';
 import { installModule } from '../harness/redis-builds.ts';
-import { type Subject, WITHOUT_ROLE } from './row.ts';
+import { installQuietly } from '../harness/web-services.ts';
+import { on, type Subject, WITHOUT_ROLE } from './row.ts';
 
 const redis = (more = ''): string => `{ password: secret('redis', { generate: 32 }), metrics: false, ${more} }`;
 const ASK = '/usr/local/lib/rolecall/redis-member ask server';
@@ -8,6 +11,7 @@ const CONFIG = '/etc/redis/redis.conf';
 const DATA = '/var/lib/redis';
 const MODULE = '/usr/lib/redis/tally.so';
 const WITHOUT_MODULES = redis('settings: { loadmodule: [] }');
+const restore = (site: string) => ['restore', 'redis', '--from', 'redis.rdb', '--site', site, '-y'];
 
 export const REDIS: Subject = {
   name: 'redis',
@@ -73,11 +77,61 @@ export const REDIS: Subject = {
         );
       },
       site: redis(),
-      command: (_, site) => ['restore', 'redis', '--from', 'redis.rdb', '--site', site, '-y'],
+      command: (_, site) => restore(site),
       isUnapplied: true,
       says: 'free some space',
       follow: `rm ${DATA}/filler`,
       ...HAS_ORDER,
+    },
+  ],
+};
+
+/** Needs the hosts h1, h2 and h3. */
+export const REDIS_MEMBERS: Subject = {
+  name: 'redis',
+  role: 'redis',
+  cached: ['redis-server', 'redis-sentinel'],
+  rows: [
+    {
+      advice: 'restore a backup on the new host instead of moving a standalone server',
+      host: 'h2',
+      provoke: ({ fleet }) => runScript(fleet.host('h1'), `${ASK} set order 7`),
+      site: redis(),
+      command: () => ['move', 'redis@h1', 'h2', '-y'],
+      says: 'take a backup if you still can, and apply the site once without this role',
+      follow: ({ apply, controller }) => controller('backup', 'redis', '-y').then(() => apply(WITHOUT_ROLE)),
+      corrected: on(['h2'], redis()),
+      instead: restore,
+      ...HAS_ORDER,
+    },
+    {
+      advice: 'apply without the role and restore, after the only host was rebuilt',
+      host: 'h2',
+      provoke: async ({ fleet, controller }) => {
+        await fleet.host('h2').rebuild();
+        await controller('hosts', 'revoke', 'h2');
+        await enrol(fleet.controller, fleet.host('h2'));
+      },
+      site: on(['h2'], redis()),
+      says: 'Otherwise apply the site once without this role, and then restore a backup',
+      follow: async ({ apply, controller, site }) => {
+        await apply(WITHOUT_ROLE);
+        await controller(...restore(site(on(['h2'], redis()))));
+      },
+      ...HAS_ORDER,
+    },
+    {
+      advice: 'stop a joining server that has keys of its own',
+      host: 'h3',
+      provoke: async ({ fleet, run }) => {
+        await installQuietly(fleet.host('h3'), ['redis-server']);
+        await run('systemctl start redis-server; redis-cli set draft 1');
+      },
+      site: on(['h1', 'h2', 'h3'], redis()),
+      says: 'copy what you need, then run systemctl stop redis-server there and apply',
+      follow: 'systemctl stop redis-server',
+      probe: `${HAS_ORDER.probe}; ${ASK} exists draft; grep -rl draft ${DATA}* | wc -l`,
+      expected: '7 0 1',
     },
   ],
 };

@@ -59,6 +59,8 @@ export interface Row {
   readonly corrected?: Declared;
   /** More refusals that the same command meets, in order, before it succeeds. */
   readonly next?: readonly Refusal[];
+  /** Returns the `controller` command that the message suggests instead of the refused one. */
+  readonly instead?: (site: string) => readonly string[];
   /** Prints the host's state after the next apply, using only the system's own tools. */
   readonly probe: string;
   /** The probe's output, with each run of whitespace as one space. */
