@@ -84,7 +84,8 @@ run_scan() {
         state = part(substr(rest, RSTART, RLENGTH), "\"state\":\"", "\"")
         rest = substr(rest, RSTART + RLENGTH)
         if (state == "missing" || state == "corrupt") why = (why == "" ? "" : why ", ") state " on " drive
-        else if (state != "ok") unseen = unseen " " drive
+        # If too few drives have intact data of an object, MinIO reports that error as the state of every drive.
+        else if (state != "ok" && state !~ /^unknown \(Read failed/) unseen = unseen " " drive
       }
       if (unseen != "") exit
       if (why != "" && ++left == 1) first = part($0, "\"name\":\"", "\",\"before\":") " (" why ")"
@@ -168,7 +169,7 @@ heal() {
   done
   case "$outcome" in
     unseen*) die "Could not heal all objects: this member cannot reach drives that their own servers report as healthy:${outcome#unseen}. Check journalctl -u minio and the network, then apply again." ;;
-    left*) die "Could not heal all objects in $scan_count scans: ${outcome#left }. Restore them from another copy or delete them (mc --config-dir /etc/minio/mc admin heal --recursive here lists them all), then apply again." ;;
+    left*) die "Could not heal all objects in $scan_count scans: ${outcome#left }. Restore them from another copy or delete them (mc --config-dir /etc/minio/mc admin heal --recursive here lists them all). If MinIO refuses both because a file is corrupted, first move xl.meta and the data that belongs to it out of BUCKET/OBJECT on each drive. Then apply again." ;;
     *) die "Could not heal all objects: ${outcome#broken }. Check mc --config-dir /etc/minio/mc admin heal --recursive here, then apply again." ;;
   esac
 }

@@ -42,7 +42,7 @@ beforeEach(() => {
   *' admin info '*) cat info ;;
   *' prometheus '*) cat metrics ;;
   *' admin user info '*) exit 1 ;;
-  *' --force here') echo scan >>calls; [ ! -e after-scan ] || cp after-scan info; echo '{"type":"summary","objects_scanned":2,"objects_healed":1,"size":7}' ;;
+  *' --force here') echo scan >>calls; [ ! -e after-scan ] || cp after-scan info; [ ! -e items ] || cat items; echo '{"type":"summary","objects_scanned":2,"objects_healed":1,"size":7}' ;;
 esac`,
   );
   cluster();
@@ -80,6 +80,16 @@ test('a scan does not count if a server went offline during it', () => {
   cluster({ server: { state: 'offline' }, file: 'after-scan' });
   expect(member('heal', 'always')).toEqual([1, expect.stringContaining('still offline: m-2:9000')]);
   expect(existsSync(at('healed'))).toBe(false);
+});
+
+test.each([
+  ['unknown (Read failed. Insufficient number of drives online)', 'not on all its drives: orders/a (unreadable)'],
+  ['offline', 'cannot reach drives'],
+])('a scan tells a corrupt object from an unreachable drive: %s', (state, message) => {
+  const side = { drives: [{ endpoint: 'https://m-2:9000/d', state }] };
+  const item = { status: 'success', detail: 'unreadable', type: 'object', name: 'orders/a', before: side, after: side };
+  writeFileSync(at('items'), `${JSON.stringify(item)}\n`);
+  expect(member('heal', 'always')).toEqual([1, expect.stringContaining(message)]);
 });
 
 test('healing waits for a new drive, and gives up if that makes no progress', () => {

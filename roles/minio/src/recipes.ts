@@ -15,7 +15,7 @@ import { areHealed, isLost, isWhole, succeededOrReason } from './answers.ts';
 import type { Params } from './params.ts';
 import { ACCOUNT, MEMBER } from './paths.ts';
 import { poolsOf } from './pools.ts';
-import type { Decision } from './topology.ts';
+import { type Decision, RESTORE_STEPS } from './topology.ts';
 
 /** Covers waiting for both quorums and querying each server. */
 const HEALTH_TIMEOUT_MS = 30_000;
@@ -70,7 +70,7 @@ export function replace({
   if (staying.length === 0) {
     throw new RoleError(
       'bad_params',
-      'cannot replace the only MinIO host: there is no other copy of its data. Restore a backup instead',
+      `cannot replace the only MinIO host: there is no other copy of its data. To restore a backup instead, ${RESTORE_STEPS}`,
     );
   }
   const { name } = leaving;

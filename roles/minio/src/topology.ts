@@ -94,6 +94,10 @@ const hostsOf = (blank: readonly string[]): string => [...new Set(blank)].sort()
 export const poolsInUse = (pools: readonly Pool[], { startedPools }: Pick<Observed, 'startedPools'>): readonly Pool[] =>
   pools.slice(0, Math.max(1, ...valuesByHost(startedPools).map(([, count]) => count)));
 
+/** The start guard would refuse the empty drives that a restore needs. */
+export const RESTORE_STEPS =
+  'stop minio and mount empty drives on every member. Unless the host was reinstalled, also run "/usr/local/sbin/rolecall-guard-minio reset" there. Then run controller restore USE --from latest';
+
 /**
  * MinIO formats a pool whose drives are all blank, and waits forever if most are. Rebuilt hosts have no start guard
  * yet, so the plan must reject this too.
@@ -109,7 +113,7 @@ function refuseLostPools(answers: Observed, pools: readonly Pool[]): void {
         : `${blank.length} of the ${drives.length} drives in MinIO pool ${index + 1} are empty (on ${hostsOf(blank)})`;
     throw new RoleError(
       'no_majority',
-      `${which}, but they had data before: mount them again. To start from scratch, apply the site once without this role first. To use a backup, run controller restore USE --from latest`,
+      `${which}, but they had data before: mount them again. To start from scratch, apply the site once without this role first. To use a backup, ${RESTORE_STEPS}`,
     );
   }
 }

@@ -1,6 +1,7 @@
 import { artifact } from '../../artifacts/artifact.ts';
+import { runScript } from '../contract/host.ts';
 import { addArtifacts } from '../harness/commands.ts';
-import type { Subject } from './row.ts';
+import { on, type Subject } from './row.ts';
 
 const [server, client] = [await artifact('minio'), await artifact('mc')];
 const MC = 'mc --config-dir /etc/minio/mc';
@@ -97,6 +98,51 @@ export const MINIO: Subject = {
       says: 'would disable its access keys: reports.',
       follow: ({ run, message }) => run(`${/pass each to '([^']+)'/.exec(message)?.[1]} reports`),
       ...HAS_ORDER,
+    },
+    {
+      advice: 'restore a backup instead of replacing the only host',
+      site: RENAMED,
+      provoke: ({ controller }) => controller('backup', 'minio', '-y'),
+      command: () => ['replace', 'minio@h1', '-y'],
+      says: 'To restore a backup instead, stop minio and mount empty drives',
+      follow: `systemctl stop minio
+        for n in 1 2; do umount ${DRIVES}/$n; mount -t tmpfs -o size=2g,mode=755 disk ${DRIVES}/$n; done; ADVISED`,
+      instead: () => ['restore', 'minio', '--from', 'latest', '-y'],
+      ...HAS_ORDER,
+    },
+  ],
+};
+
+const MEMBERS = ['h1', 'h2', 'h3'];
+const CLUSTER = on(MEMBERS, minioParams('onSystemDisk: true'));
+
+/** Needs the hosts h1, h2 and h3. */
+export const MINIO_MEMBERS: Subject = {
+  name: 'minio',
+  role: 'minio',
+  prepare: (_, fleet) => addArtifacts(fleet, server.path, client.path),
+  rows: [
+    {
+      advice: 'delete the objects that are corrupt on four of six drives',
+      applied: CLUSTER,
+      provoke: async ({ fleet, run }) => {
+        await run(`head -c 3M /dev/urandom >/root/object; echo 7 | ${MC} pipe here/orders/latest
+          for name in bad-data bad-metadata; do ${MC} cp /root/object here/orders/$name; done`);
+        const corrupt = `cd ${DRIVES}; echo corrupted | tee ?/orders/bad-data/*/part.1 ?/orders/bad-metadata/xl.meta`;
+        for (const name of ['h1', 'h2']) await runScript(fleet.host(name), corrupt);
+        for (const name of MEMBERS) await runScript(fleet.host(name), 'rm -f /var/cache/minio-healed');
+      },
+      site: CLUSTER,
+      says: '2 objects are not on all their drives, first orders/bad-data',
+      follow: async ({ fleet, run, message }) => {
+        expect(message).toContain('move xl.meta and the data that belongs to it out of BUCKET/OBJECT');
+        await run(`${MC} rm here/orders/bad-data`);
+        const moveAway = `for n in 1 2; do mkdir /srv/$n; mv ${DRIVES}/$n/orders/bad-metadata/* /srv/$n; done`;
+        for (const name of MEMBERS) await runScript(fleet.host(name), moveAway);
+        await run(`${MC} cp /root/object here/orders/bad-metadata`);
+      },
+      probe: `${MC} find here/orders; ${MC} cat here/orders/bad-metadata | wc -c; ${HAS_ORDER.probe}`,
+      expected: `here/orders/bad-metadata here/orders/latest ${3 * 1024 ** 2} 7`,
     },
   ],
 };
