@@ -34,12 +34,14 @@ async function storePassword({ api }: SnapshotSession, password: string): Promis
 }
 
 export async function changePassword(session: SnapshotSession): Promise<void> {
+  // A missing file also fails the login, and needs other advice.
+  const password = await sitePassword(session);
   if (hasStatus(await tryLogin(session.client), 401)) {
     throw new ProgramError(
       `the cluster accepts neither the site's password for elastic nor the previous one. ${PASSWORD_ADVICE}`,
     );
   }
-  await storePassword(session, await sitePassword(session));
+  await storePassword(session, password);
   session.print('changed the password of elastic');
 }
 
