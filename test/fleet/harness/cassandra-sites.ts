@@ -82,7 +82,7 @@ export async function refusal(fleet: Fleet, ...args: readonly string[]): Promise
 
 /** Returns the parameters that a refused takeover asks for. */
 export function suggestedParams(output: string): string {
-  const params = /add these parameters: (.*)/.exec(output)?.[1];
+  const params = /add these parameters: (.*?)(?: \[\w+\])?$/m.exec(output)?.[1];
   if (params === undefined) throw new Error(`no parameters are suggested in:\n${output}`);
   return params;
 }
