@@ -135,7 +135,7 @@ const supported = (host: Host, { release, containerd, settings, ignoreChecks }: 
 export const brought = ({ host, params, cluster, part }: Becoming): readonly Declared[] => [
   assert('this host can be a node of the cluster', {
     command: ['sh', '-c', MAY_BECOME_PROGRAM, 'sh', host.name, cluster.endpoint, cluster.network, addressesOf(cluster)],
-    hint: 'If it belongs to another cluster, first remove it from that cluster (kubectl drain, kubectl delete node) and reset it (kubeadm reset).',
+    hint: 'If it belongs to another cluster, first remove it from that cluster (kubectl drain, kubectl delete node), reset it (kubeadm reset), and empty /etc/cni/net.d.',
   }),
   supported(host, params),
   assert('the configuration of containerd and kubelet can be replaced', {
