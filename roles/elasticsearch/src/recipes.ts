@@ -195,10 +195,14 @@ export function decommission(context: Context & Leaving): Recipe {
   };
 }
 
-function requireOthers(staying: readonly Host[], action: string): readonly Host[] {
+/** A cluster cannot have two nodes, or shrink below three. No node can join one whose only node is lost. */
+const INSTEAD = {
+  moved: 'first add two more nodes, or restore a backup on another host',
+  decommissioned: 'first add three more nodes, or restore a backup on another host',
+  replaced: 'restore a backup on another host',
+} as const;
+
+function requireOthers(staying: readonly Host[], action: keyof typeof INSTEAD): readonly Host[] {
   if (staying.length > 0) return staying;
-  throw new RoleError(
-    'bad_params',
-    `the only node of a cluster cannot be ${action}: add more nodes first, or restore a backup on another host`,
-  );
+  throw new RoleError('bad_params', `the only node of a cluster cannot be ${action}: ${INSTEAD[action]}`);
 }
