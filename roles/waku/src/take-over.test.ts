@@ -25,7 +25,7 @@ test.each<[string, Partial<Found>, RegExp]>([
   ],
   ['a container', { runs: 'docker-1a2b.scope' }, /stop its container and remove it\. /],
   ['a stopped unit', { file: '/etc/systemd/system/waku.service' }, /--now waku, and delete \/etc/],
-  ['a manually started process', { runs: '' }, /a process without a unit/],
+  ['a manually started process', { runs: '' }, /a process without a unit\): stop that process\. /],
 ])('rejects %s outside the role, with instructions', (_, other, message) => {
   expect(() => refuseConflictingNodes(on({ 'node-1': other }))).toThrow(message);
 });

@@ -24,6 +24,7 @@ export function readFound({ stdout }: RawAnswers['command']): Found {
 /** Returns instructions for stopping a node permanently. */
 function removalHint({ runs, file }: Found): string {
   if (runs?.endsWith('.scope')) return 'stop its container and remove it';
+  if (runs === '' && file === undefined) return 'stop that process';
   const stop = `systemctl disable --now ${runs || 'waku'}`;
   return file === undefined ? stop : `${stop}, and delete ${file}`;
 }
