@@ -34,7 +34,8 @@ function refuseForeign(host: string, { left, running, folders }: ForeignInstall)
   if (left !== undefined) {
     refuse(
       `${host} has left the ring but still has its old data: remove it from the site, ` +
-        `or move everything out of ${left} so that it can join as a new member`,
+        `or move everything out of ${left} so that it can join as a new member. ` +
+        'If the site puts its data or commit log elsewhere, empty those directories too',
       'bad_site',
     );
   }
