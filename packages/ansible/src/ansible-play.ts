@@ -4,7 +4,7 @@ import type { Vars } from './handlers.ts';
 import { JinjaError } from './jinja/error.ts';
 import { type Dict, textOf } from './jinja/values.ts';
 import { type Keywords, loginVariables } from './keywords.ts';
-import type { Delegation } from './parts.ts';
+import { partsOf } from './parts.ts';
 import { playItems } from './play-resources.ts';
 import { defineConverted } from './role.ts';
 import type { RoleEntry } from './role-assets.ts';
@@ -40,6 +40,7 @@ export interface AnsiblePlay
       | 'project'
       | 'playbook_dir'
       | 'delegations'
+      | 'steps'
       | 'direct'
       | 'includes'
       | 'reads'
@@ -82,7 +83,7 @@ export function ansiblePlay(play: AnsiblePlay) {
   const at = placeOf(ansiblePlay);
   const includes = [...(play.includes ?? []), ...(play.imports ?? []), ...(play.roles ?? []).map(({ role }) => role)];
   const implied = {
-    ...(play.sharesFacts && { hostTasks: true as const }),
+    ...((play.sharesFacts || partsOf(play).some(({ shares }) => shares)) && { hostTasks: true as const }),
     ...(play.run_once ? { runsOnce: true as const } : {}),
   } as const;
   const role = defineConverted(
@@ -90,27 +91,40 @@ export function ansiblePlay(play: AnsiblePlay) {
     (t, state) => state.runner.at(at, () => runPlay(play, t, state)),
     (itemsOf, context) => playItems(play, itemsOf, context, at),
   );
-  return play.delegations === undefined ? role : inParts(role, play.delegations);
+  return (play.delegations ?? play.steps) === undefined ? role : inParts(role, play);
 }
 
 type PlayRole = ReturnType<typeof defineConverted>;
 
 /** Returns a role whose `on` adds one use for each part of the play, each after the previous one. */
-function inParts(role: PlayRole, delegations: readonly Delegation[]): PlayRole {
+function inParts(role: PlayRole, play: AnsiblePlay): PlayRole {
+  const parts = partsOf(play);
   const on: PlayRole['on'] = (where, params = {}, options = {}) => {
     if (typeof where !== 'string' && !Array.isArray(where))
       throw new RoleError('bad_site', `${role.name} delegates tasks, so list its hosts by name`, { at: placeOf(on) });
     const members: readonly string[] = [where].flat();
-    const delegates = [...new Set(delegations.flatMap(({ hosts }) => hosts))].filter((host) => !members.includes(host));
-    const use = (part: number, more: typeof options) =>
-      role.on(
+    const delegates = [...new Set(parts.flatMap(({ delegation }) => delegation?.hosts ?? []))].filter(
+      (host) => !members.includes(host),
+    );
+    const name = options.as ?? role.name;
+    const use = (part: number, more: typeof options) => {
+      const { isFatal, needs = [], shares } = parts[part] ?? {};
+      const limit = isFatal
+        ? { group: more.as ?? name, failures: 0 }
+        : { group: name, failures: play.steps?.maxFailed ?? 0 };
+      return role.on(
         [...members, ...delegates],
         { ...params, part, delegates: [...delegates, ...((params.delegates ?? []) as readonly string[])] },
-        { ...options, ...more },
+        {
+          ...options,
+          ...more,
+          ...(play.steps && { tolerate: { ...limit, except: needs }, plansLate: shares !== undefined }),
+        },
       );
+    };
     let previous = use(0, {});
-    for (let part = 1; part <= 2 * delegations.length; part++)
-      previous = use(part, { as: `${options.as ?? role.name}-part-${part}`, after: [previous] });
+    for (let part = 1; part < parts.length; part++)
+      previous = use(part, { as: `${name}-part-${part}`, after: [previous] });
     return previous;
   };
   return { name: role.name, on };
@@ -137,20 +151,26 @@ function runPlay(play: AnsiblePlay, t: Play, { variables, runner, hostTasks, sco
   for (const file of play.vars_files ?? []) variables.add(valuesOf(file, variables), 'play vars');
   hostTasks.record(play.factsFrom?.names ?? []);
   hostTasks.sharesFacts = play.sharesFacts === true;
-  const section = (work: () => void): void => {
+  hostTasks.sharedResults = partsOf(play).flatMap(({ shares }) => shares?.names ?? []);
+  hostTasks.record(hostTasks.sharedResults);
+  const section = (name: string, work: () => void): void => {
     runner.withKeywords({ when }, work);
+    t.reach(`end of ${name}`);
     t.flush_handlers();
   };
   runner.withKeywords(Object.fromEntries(given.filter(([, value]) => value !== undefined)), () => {
     for (const entry of roles) scopes.loadHandlers(entry);
     scopes.loadPlayHandlers();
     for (const role of imports) scopes.reserveImport(role);
-    section(() => play.pre_tasks?.(t, t.vars));
-    section(() => {
-      for (const entry of roles) scopes.run(entry, true, ({ tasks }) => tasks(t, t.vars));
+    section('pre_tasks', () => play.pre_tasks?.(t, t.vars));
+    section('tasks', () => {
+      for (const [index, entry] of roles.entries()) {
+        t.reach(`role ${index}`);
+        scopes.run(entry, true, ({ tasks }) => tasks(t, t.vars));
+      }
       play.tasks?.(t, t.vars);
     });
-    section(() => play.post_tasks?.(t, t.vars));
+    section('post_tasks', () => play.post_tasks?.(t, t.vars));
   });
 }
 

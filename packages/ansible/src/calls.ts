@@ -29,6 +29,8 @@ export interface HostCalls {
   readonly recover: (parts: RecoverableBlock) => void;
   /** Runs the tasks in `then` on another host. `id` must be one of the play's `delegations`. */
   readonly delegate: (target: { readonly id: string; readonly to: string }, then: () => void) => void;
+  /** Passes a waypoint of the play's `steps`. */
+  readonly reach: (id: string) => void;
   /** Registers these results as skipped, if a plan finds one of the conditions false. */
   readonly skippedUnless: (conditions: readonly string[], names: readonly string[]) => void;
   /** Wraps a task with its conditions and loop. Its result then covers all items, or is marked as skipped. */

@@ -26,6 +26,8 @@ export const params = z.strictObject({
   /** Set by plays with `delegations`: the part to declare, and the hosts that are only there as delegates. */
   part: z.int().min(0).optional(),
   delegates: z.array(z.string()).optional(),
+  /** The secret that protects the results of `run_once` tasks on their way to the other hosts. */
+  resultsKey: z.unknown().optional(),
   /** Variables that take precedence over all others, like Ansible's extra variables. */
   play: values.default({}),
   /** Fallback output for registered commands, by `register` name. Used on hosts that don't have the program yet. */

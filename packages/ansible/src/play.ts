@@ -1,3 +1,4 @@
+import { diagnostic } from '@rolecall/protocol/diagnostic';
 import { placeOf } from '@rolecall/roles/declare';
 import { type Calls, type Command, type HostCalls, titleOf } from './calls.ts';
 import { conditionCalls } from './condition-calls.ts';
@@ -11,6 +12,11 @@ import type { ModuleParams } from './modules/values.ts';
 import type { TaskOptions } from './role-assets.ts';
 import { attemptTask } from './task-errors.ts';
 import { type Play, type PlayState, Tasks } from './tasks.ts';
+
+const OUT_OF_STEP = diagnostic(
+  'playbook_differs',
+  'an include runs more often than its loop has shown, so the hosts do not wait for each other inside it',
+);
 
 /** Creates the `Play` for a role: the task helpers plus one function per module. */
 export function playOf(state: PlayState): Play {
@@ -32,7 +38,7 @@ export function playOf(state: PlayState): Play {
   );
 }
 
-function hostCalls({ runner, hostTasks, parts, variables, current }: PlayState): HostCalls {
+function hostCalls({ runner, hostTasks, parts, variables, current, warn }: PlayState): HostCalls {
   const located = <Args extends readonly unknown[]>(work: (at: Place, ...args: Args) => void) => {
     const call = (...args: Args): void => {
       const at = placeOf(call);
@@ -62,6 +68,9 @@ function hostCalls({ runner, hostTasks, parts, variables, current }: PlayState):
       if (runner.isGuarded) throw new JinjaError('on_host', 'a delegated task cannot depend on a result or a change');
       parts.delegate(id, () => runner.withKeywords({ delegate_to: to }, then));
     }),
+    reach(id) {
+      if (!parts.reach(id, runner.loopItems.length)) warn?.(OUT_OF_STEP);
+    },
     skippedUnless: located((at, when, names) => {
       // Skipping one task can make the condition true for the next, so the host must evaluate it for each.
       const read = variables.closure(when.flatMap(namesInCondition));

@@ -4,7 +4,7 @@ import type { DirectPlay } from './direct/direct-play.ts';
 import type { Handler, Vars } from './handlers.ts';
 import { JinjaError } from './jinja/error.ts';
 import type { Dict } from './jinja/values.ts';
-import type { Delegation } from './parts.ts';
+import type { Delegation, PlaySteps } from './parts.ts';
 import type { Project, ProjectFiles } from './project.ts';
 import type { Included, RoleAssets, RoleEntry } from './role-assets.ts';
 import type { Play } from './tasks.ts';
@@ -61,6 +61,7 @@ export interface AnsibleRole {
   readonly playbook_dir?: string;
   /** The tasks of a play that have `delegate_to`, in the order in which they run. */
   readonly delegations?: readonly Delegation[];
+  readonly steps?: PlaySteps;
   readonly direct?: DirectPlay;
   /** Roles that this role includes. */
   readonly includes?: readonly object[];

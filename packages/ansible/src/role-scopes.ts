@@ -153,8 +153,10 @@ export class RoleScopes<Play> {
       throw new JinjaError('on_host', 'cannot flush handlers under a condition on the host');
     for (const [topic, ids] of this.#notifications.splice(0)) this.#deliver(topic, ids);
     this.#isFlushing = true;
-    this.#handlers.flush((loaded, changed) =>
-      this.#runner.withGuard({ changed }, () => loaded.within(() => run(loaded))),
+    this.#runner.parts.flush(() =>
+      this.#handlers.flush((loaded, changed) =>
+        this.#runner.withGuard({ changed }, () => loaded.within(() => run(loaded))),
+      ),
     );
     this.#isFlushing = false;
   }

@@ -1,13 +1,14 @@
 import type { DiagnosticText } from '@rolecall/protocol/diagnostic';
 import { OS_FAMILIES } from '@rolecall/protocol/os-family';
-import { type Answered, ask, defineRole, type NetworkedHost } from '@rolecall/roles';
+import { type Answered, ask, defineRole, type NetworkedHost, RoleError } from '@rolecall/roles';
 import { placeOf } from '@rolecall/roles/declare';
 import { declareItem } from './declare-items.ts';
 import { type Outputs, programsOf } from './direct/direct-play.ts';
 import { ExactVariables } from './direct/exact-variables.ts';
 import { rejectLocalPaths } from './direct/local-paths.ts';
+import { EvaluationCache } from './evaluation-cache.ts';
 import { HostTasks } from './host-task/host-tasks.ts';
-import { withHostTasks } from './host-task/items.ts';
+import { sealedResultsPath, withHostTasks } from './host-task/items.ts';
 import { ansibleTask } from './host-task/resource.ts';
 import { addHostVariables, type HostContext, params, playHosts } from './host-variables.ts';
 import { type Item, isNamed } from './items.ts';
@@ -22,6 +23,7 @@ import { ansibleModule } from './module-kind/resource.ts';
 import { replayLookup } from './outside-lookups.ts';
 import { Parts } from './parts.ts';
 import { playOf } from './play.ts';
+import type { PartContext } from './play-resources.ts';
 import { diskOf, Project } from './project.ts';
 import type { Result } from './registered.ts';
 import type { Readings } from './role-assets.ts';
@@ -81,7 +83,7 @@ function run(role: AnsibleRole, start: Start, info: HostInfo): Play {
     isLegacy,
   );
   const engine = { ...jinja, warn: info.warn };
-  const parts = new Parts(role.delegations ?? []);
+  const parts = new Parts(role);
   const variables: Variables = new Variables(engine, isLegacy);
   addHostVariables(variables, role, info, role.direct && new ExactVariables(role.direct, info.outputs));
   const runner: TaskRunner = new TaskRunner({
@@ -101,7 +103,7 @@ function run(role: AnsibleRole, start: Start, info: HostInfo): Play {
   const skipResults = (names: readonly string[]): void => hostTasks.skip(names, placeOf(skipResults));
   const scopes = isLegacy ? undefined : new RoleScopes<Play>(variables, current, runner, skipResults);
   if (withIncluded(role).some((member) => member.hostTasks)) hostTasks.record(['ansible_date_time', HOST_VALUE]);
-  const state = { variables, current, runner, hostTasks, parts, scopes };
+  const state = { variables, current, runner, hostTasks, parts, scopes, warn: info.warn };
   const t = playOf(state);
   start(t, state);
   return t;
@@ -145,7 +147,11 @@ function questionsOf(role: AnsibleRole, start: Start, reads: readonly string[]):
     `variable${i}`,
     ({ host }) => (hosts?.includes(host.name) === false ? null : questionOf(argv, readsAll)),
   ]);
-  return Object.fromEntries([...ofTasks, ...ofVariables]);
+  const ofResults: Question = ({ host, params: { part = 0 } }) =>
+    role.steps?.parts[part]?.shares?.from === host.name
+      ? questionOf(['cat', sealedResultsPath(role.name, part)])
+      : null;
+  return { ...Object.fromEntries([...ofTasks, ...ofVariables]), ...(role.steps && { sealed: ofResults }) };
 }
 
 /** The agent truncates output that is somewhat longer. */
@@ -161,7 +167,7 @@ const outputsOf = (role: AnsibleRole, answerTo: (key: string) => Answered<Answer
   );
 
 /** Returns the items to declare on a host. `itemsOf` evaluates the tasks for any of the play's hosts. */
-type Complete = (itemsOf: (host: string) => readonly Item[], context: HostContext) => readonly Item[];
+type Complete = (itemsOf: (host: string) => readonly Item[], context: PartContext) => readonly Item[];
 
 /** Ansible undoes nothing when a condition turns false or a loop gets shorter. */
 const keptWhenSkipped = (item: Item): Item =>
@@ -169,7 +175,11 @@ const keptWhenSkipped = (item: Item): Item =>
 
 interface Evaluated extends HostContext {
   readonly peers: readonly NetworkedHost[];
-  readonly decided: { readonly answers: Readonly<Record<string, Readings['answers']>>; readonly outputs?: Outputs };
+  readonly decided: {
+    readonly answers: Readonly<Record<string, Readings['answers']>>;
+    readonly outputs?: Outputs;
+    readonly sealed?: string;
+  };
 }
 
 const RUN_ONCE_WARNING =
@@ -185,14 +195,16 @@ export function defineConverted(role: AnsibleRole, start: Start, complete: Compl
     ...(all.some(({ hostTasks }) => hostTasks) ? [ansibleTask] : []),
   ];
   const supported = OS_FAMILIES.filter((family) => all.every(({ families = ['debian'] }) => families.includes(family)));
+  const cache = new EvaluationCache(role.steps?.parts.length ?? 1);
   const itemsFor = ({ host, peers, params: given, decided }: Evaluated, warn?: Engine['warn']) => {
     const fallbacks = Object.entries(given.readings).map(([name, stdout]) => [name, { rc: 0, stdout, stderr: '' }]);
     const itemsOf = (name: string): readonly Item[] => {
       const answers = { ...Object.fromEntries(fallbacks), ...decided.answers[name] };
       const member = name === host.name ? host : (peers.find((peer) => peer.name === name) ?? host);
-      return run(role, start, { host: member, peers, params: given, answers, outputs: decided.outputs, warn }).finish();
+      const info = { host: member, peers, params: given, answers, outputs: decided.outputs };
+      return cache.get(info, warn, (own) => run(role, start, { ...info, warn: own }).finish());
     };
-    return complete(itemsOf, { host, peers, params: given });
+    return complete(itemsOf, { host, peers, params: given, sealed: decided.sealed });
   };
   return defineRole({
     name: role.name,
@@ -201,7 +213,8 @@ export function defineConverted(role: AnsibleRole, start: Start, complete: Compl
     ...(kinds.length === 0 ? {} : { kinds }),
     ...(all.some(({ runsOnce }) => runsOnce) && { limitWarning: RUN_ONCE_WARNING }),
     observe: questionsOf(role, start, reads),
-    decide: ({ answers, peers }) => ({
+    decide: ({ answers, peers, params: { part = 0 } }) => ({
+      ...sealedIn(role.steps?.parts[part]?.shares?.from, answers.sealed),
       ...(role.direct && {
         outputs: Object.fromEntries(peers.map(({ name }) => [name, outputsOf(role, (key) => answers[key]?.[name])])),
       }),
@@ -246,7 +259,7 @@ export function ansibleRole(role: AnsibleRole) {
       t.flush_handlers();
     });
   };
-  const results = { play: role.name, factsFrom: [], part: 0, isRead: false };
+  const results = { play: role.name, factsFrom: [], isRead: false };
   const defined: ReturnType<typeof defineConverted> = defineConverted(role, start, (itemsOf, { host }) =>
     withHostTasks(itemsOf(host.name), results, at),
   );
@@ -256,3 +269,10 @@ export function ansibleRole(role: AnsibleRole) {
 
 const resultEntry = (name: string, answer: Answered<Answer> | undefined): readonly (readonly [string, Answer])[] =>
   answer?.is === 'value' ? [[name, answer.value]] : [];
+
+function sealedIn(sender: string | undefined, answers: Readonly<Record<string, Answered<Answer>>> = {}) {
+  if (sender === undefined) return {};
+  const answer = answers[sender];
+  if (answer?.is === 'value' && answer.value.rc === 0) return { sealed: answer.value.stdout };
+  throw new RoleError('bad_params', `cannot fetch the results of a \`run_once\` task from ${sender}. Apply again`);
+}

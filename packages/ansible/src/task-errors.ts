@@ -9,6 +9,8 @@ export function collectTaskErrors(evaluate: () => void): readonly unknown[] {
   return errors;
 }
 
+export const isCollectingErrors = (): boolean => collected !== undefined;
+
 /** Throws the error, except within `collectTaskErrors`. */
 export function failTask(error: unknown): void {
   if (collected === undefined) throw error;

@@ -76,6 +76,10 @@ export class TaskRunner {
     return this.#options.isFirstHost;
   }
 
+  get parts(): Parts {
+    return this.#options.parts;
+  }
+
   get playName(): string {
     return this.#options.playName;
   }
@@ -260,7 +264,7 @@ export class TaskRunner {
 
   #placeOf(options: ModuleParams): Pick<Item, 'part' | 'delegate'> {
     const [part, delegate] = [this.#options.parts.current, text(options, 'delegate_to')];
-    if ((delegate === undefined) !== (part % 2 === 0))
+    if ((delegate !== undefined) !== this.#options.parts.isDelegated)
       throw new JinjaError('unsupported', '`delegate_to` and t.delegate must be used together');
     return part === 0 ? {} : { part, delegate };
   }

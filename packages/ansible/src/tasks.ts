@@ -5,6 +5,7 @@ import type { ConditionCalls } from './condition-calls.ts';
 import { afterChanges, type Handler, handle, joined, type Vars } from './handlers.ts';
 import type { HostTasks } from './host-task/host-tasks.ts';
 import type { Item, Place } from './items.ts';
+import type { Engine } from './jinja/engine.ts';
 import { JinjaError } from './jinja/error.ts';
 import { type Dict, textOf } from './jinja/values.ts';
 import type { Keywords } from './keywords.ts';
@@ -34,6 +35,7 @@ export interface PlayState {
   readonly runner: TaskRunner;
   readonly hostTasks: HostTasks;
   readonly parts: Parts;
+  readonly warn: Engine['warn'];
   /** Undefined for code that was generated without `format: 2`. */
   readonly scopes: RoleScopes<Play> | undefined;
 }

@@ -149,6 +149,8 @@ export const RunEvent = z.discriminatedUnion('event', [
         locks: z.array(LockRequest),
         /** Set if the node is a job rather than a role on a host. */
         job: JobNode.nullable(),
+        /** Its failure drops only its host from the run, as long as at most `max` hosts have failed in its group. */
+        mayFail: z.strictObject({ group: UseName, max: z.int().min(0) }).optional(),
         /** Set if the node is a recipe step. */
         step: StepNode.optional(),
       }),

@@ -143,6 +143,12 @@ export const UseDocument = z.strictObject({
   /** Tags that select this use, in addition to its own name and its role's. */
   tags: z.array(Tag).max(64).optional(),
   rollout: RolloutSettings.optional(),
+  /** How many hosts may fail in the uses of a group before the run stops. Those in `except` may not. */
+  tolerate: z
+    .strictObject({ group: UseName, failures: z.int().min(0), except: z.array(HostName).max(20_000).optional() })
+    .optional(),
+  /** The use is planned during the apply, once its dependencies have finished. */
+  plansLate: z.boolean().optional(),
   source: Source,
 });
 export type UseDocument = z.infer<typeof UseDocument>;

@@ -48,6 +48,13 @@ export interface UseOptions {
   readonly rollout?: RolloutInput;
   /** Overrides the site's `backups`, setting by setting. False declares that this use needs no backups. */
   readonly backups?: UseBackupsInput | false;
+  /**
+   * Lets the run go on without a host that fails here, as Ansible does. The run stops once more than `failures` hosts
+   * have failed in the uses with the same `group`. The hosts in `except` block dependents as usual.
+   */
+  readonly tolerate?: { readonly group: string; readonly failures: number; readonly except?: readonly string[] };
+  /** Plans this use during the apply, so that its `observe` sees what its dependencies have done. */
+  readonly plansLate?: boolean;
 }
 
 type Rest<Input> =
@@ -187,7 +194,7 @@ export function createRole(known: KnownRole): Role<object, unknown, unknown> {
     const name = options.as ?? role;
     const after = (options.after ?? []).map((use) => use.name);
     const effective = resolveInstead(known, params);
-    const { tags, rollout, backups } = options;
+    const { tags, rollout, backups, tolerate, plansLate } = options;
     register(effective, {
       name,
       role: effective.definition.name,
@@ -197,6 +204,8 @@ export function createRole(known: KnownRole): Role<object, unknown, unknown> {
       tags,
       rollout,
       backups,
+      tolerate,
+      plansLate,
       source,
     });
     return createUse(effective, name, where);

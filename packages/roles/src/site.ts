@@ -185,7 +185,7 @@ const roleDocument = ({ definition, source }: KnownRole) => ({
   source,
 });
 
-const useDocument = ({ name, role, where, params, after, tags, rollout, source }: KnownUse) => ({
+const useDocument = ({ name, role, where, params, after, tags, rollout, tolerate, plansLate, source }: KnownUse) => ({
   use: name,
   role,
   select: selectorOf(where),
@@ -193,6 +193,8 @@ const useDocument = ({ name, role, where, params, after, tags, rollout, source }
   after,
   ...(tags === undefined ? {} : { tags: [...tags] }),
   ...rolloutOf(rollout, source),
+  ...(tolerate && { tolerate }),
+  ...(plansLate && { plansLate }),
   source,
 });
 

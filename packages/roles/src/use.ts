@@ -60,6 +60,8 @@ export interface KnownUse {
   readonly tags?: readonly string[] | undefined;
   readonly rollout?: RolloutInput | undefined;
   readonly backups?: UseBackupsInput | false | undefined;
+  readonly tolerate?: object | undefined;
+  readonly plansLate?: boolean | undefined;
   readonly source: Source;
 }
 

@@ -74,6 +74,8 @@ export interface Usage {
   };
   /** Returns true if a `run_once` task may be reached by other hosts and not by the first. */
   readonly mayMissFirstHost?: (entry: Entry) => boolean;
+  /** See `PlayParts`. */
+  readonly markOf?: (entry: Entry) => string | undefined;
   /** See `deferTask`. Only a direct run has it. */
   readonly defer?: (entry: Entry) => Omit<UnconvertedTask, 'why'> | undefined;
   readonly surroundingsOf: (entry: Entry, level: Level) => Surroundings;

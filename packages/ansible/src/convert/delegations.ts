@@ -12,7 +12,6 @@ import type { Entry, Task } from './read-task.ts';
 import { defaultKeywords } from './settings.ts';
 import { forEachItem, tryFill } from './subjects.ts';
 import { ancestorsOf, descendantsOf, type TaskNode } from './task-graph.ts';
-import { setBy } from './variable-flow.ts';
 
 /** Returns true if it makes no difference where a task runs, because it only works on variables or the project's files. */
 export const runsAnywhere = (task: Task | undefined): boolean =>
@@ -38,12 +37,14 @@ const idOf = ({ source, at }: TaskNode): string =>
 /** Decides which tasks with `delegate_to` can run on another host, in a part of their own. */
 export class Delegations {
   readonly #project: LoadedProject;
+  readonly #plays: readonly DelegatingPlay[];
   readonly #plan: HostTaskPlan;
   readonly #verdicts = new Map<Entry, { readonly id: string } | { readonly why: string }>();
   readonly #byPlay = new Map<TaskNode, Delegation[]>();
 
   constructor(project: LoadedProject, plays: readonly DelegatingPlay[], plan: HostTaskPlan) {
     this.#project = project;
+    this.#plays = plays;
     this.#plan = plan;
     const found = plays.flatMap((play) =>
       inOrder(play.node)
@@ -93,13 +94,11 @@ export class Delegations {
     return unknown === undefined ? all : `${unknown} is not in the inventory`;
   }
 
-  /** Returns true if the delegation makes `run_once` exact: all hosts wait for it, and none needs a variable from it. */
-  coversRunOnce(node: TaskNode): boolean {
-    const inside = [node, ...descendantsOf(node)];
-    if (inside.some((each) => each.task?.module === 'include_vars' || this.#plan.flow.mayAlsoSet(each).length > 0))
-      return false;
-    const names = inside.flatMap(setBy).filter((name) => this.#plan.flow.isRead(name));
-    return this.idOf(node.entry) !== undefined && names.every((name) => this.#staysInside(name, node));
+  /** Returns the host to which a play's first host delegates a task, if the project's variables tell. */
+  delegateOf(node: TaskNode, root: TaskNode): string | undefined {
+    const play = this.#plays.find((other) => other.node === root);
+    const hosts = play && this.#delegatesOf(node, { ...play, hosts: play.hosts.slice(0, 1) });
+    return typeof hosts === 'object' && hosts.length === 1 ? hosts[0] : undefined;
   }
 
   /** Returns true if a delegated block runs once, and only its own tasks set and read the variable. */
@@ -136,9 +135,17 @@ export class Delegations {
       ...this.#plan.flow.closure(conditions),
       ...inside.flatMap(({ entry }) => this.#plan.flow.namesOf(entry)),
     ].find((name) => this.#plan.isFromHost(name) && !isPrivate(name));
+    const sharesResults =
+      this.#project.direct !== undefined &&
+      node.isLeaf &&
+      isYes(node.entry.run_once) &&
+      this.delegateOf(node, play) !== undefined;
     const shared = inside.find(
       ({ entry }) =>
-        typeof entry.register === 'string' && this.#plan.flow.isRead(entry.register) && !isPrivate(entry.register),
+        !sharesResults &&
+        typeof entry.register === 'string' &&
+        this.#plan.flow.isRead(entry.register) &&
+        !isPrivate(entry.register),
     );
     const obstacles = {
       'with `serial`, it would run for all batches at once. For a load balancer, use `backends`': has([play], 'serial'),

@@ -1,6 +1,7 @@
 import { HOST_VALUE } from '../jinja/host-filters.ts';
 import type { Dict } from '../jinja/values.ts';
 import { type ForeignFile, foreignFiles, inSharedDirectories } from './directory-owners.ts';
+import { sharedResultsOf } from './host-dependence.ts';
 import { HostTaskReasons, isOn, keywordsAround } from './host-task-reasons.ts';
 import { blockKeyword, inexactReason } from './inexact-tasks.ts';
 import { READS_INNER_ITEM, readsInnerItem } from './item-conditions.ts';
@@ -102,6 +103,8 @@ export class HostTaskPlan {
       for (const name of this.registeredInside(entry))
         if (this.flow.namesOf(entry).includes(name)) this.recorded.add(name);
     for (const name of roots.flatMap(({ node }) => staleResults(node))) if (!reads.has(name)) this.recorded.add(name);
+    for (const node of isExact ? this.flow.nodes : [])
+      for (const name of sharedResultsOf(node, this.flow)) this.recorded.add(name);
     const claims = roots.map(claimsIn);
     for (const file of claims.flatMap(foreignFiles))
       this.#placeForeignFile(isExact ? { ...file, needsRoot: true } : file);
@@ -214,7 +217,7 @@ export class HostTaskPlan {
   /** Returns a result that a task reads although only the host of a `run_once` task has it. */
   resultOfOtherHost(entry: Entry): string | undefined {
     const node = this.#graph.nodeOf(entry);
-    if (node === undefined || isOn(node, 'run_once')) return undefined;
+    if (node === undefined || this.isExact || isOn(node, 'run_once')) return undefined;
     // Each host computes a fact on its own, so a random one would not be the same on all.
     const isOnce = (producer: TaskNode) =>
       isOn(producer, 'run_once') &&

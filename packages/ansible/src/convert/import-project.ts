@@ -14,6 +14,7 @@ import { writeOrigins } from './origins.ts';
 import { type PackedModule, packModules } from './own-modules.ts';
 import { replacePasswordLookups } from './password-variables.ts';
 import { sharedFacts, valuesOf, withPlan } from './plan-host-tasks.ts';
+import { PlayParts } from './play-parts.ts';
 import { type PlayContents, problemsOf, sharesHosts } from './play-problems.ts';
 import { playTags } from './play-tags.ts';
 import { usageFor } from './play-usage.ts';
@@ -25,7 +26,7 @@ import type { RoleFolder } from './role-folder.ts';
 import { overriddenDependencies, roleImportsIn } from './role-includes.ts';
 import { uniqueName, variableOf } from './role-names.ts';
 import type { RoleOptions } from './role-writer.ts';
-import { rolloutOf } from './rollout.ts';
+import { rolloutOf, throttleOf } from './rollout.ts';
 import { type FoundSecret, Secrets } from './secrets.ts';
 import { type SelectedTasks, selectTasks } from './selected-tasks.ts';
 import { defaultKeywords, isFatalByDefault, settingVariables } from './settings.ts';
@@ -70,6 +71,7 @@ class ProjectImport {
   readonly #roles: ProjectRoles;
   readonly #readPlays: readonly ReadPlay[];
   readonly #tasks: SelectedTasks;
+  readonly #parts: PlayParts;
   readonly #localReads: LocalReads;
   readonly #filters: ReadonlyMap<string, Finding>;
   readonly #hostVars: ReadonlyMap<string, Dict>;
@@ -97,6 +99,7 @@ class ProjectImport {
     this.#differences.push(...checkVariableFiles(project, options.folder), ...parsing.differences);
     this.#differences.push(...replacePasswordLookups(project, this.#readPlays, this.#roles, this.#secrets));
     this.#tasks = selectTasks(project, this.#readPlays, this.#roles);
+    this.#parts = new PlayParts(project, this.#roles, this.#tasks);
     const [{ plan, definitions }, recorder] = [
       this.#tasks,
       new LookupRecorder(this.#secrets.newPasswords, !!project.direct),
@@ -112,7 +115,7 @@ class ProjectImport {
       }));
       this.#localReads.add({ root, directory: play.loaded.directory, values });
     }
-    this.#differences.push(...this.#tasks.differences, ...recorder.findings);
+    this.#differences.push(...this.#tasks.differences, ...this.#parts.findings, ...recorder.findings);
     const roleOf = ({ source }: TaskNode) =>
       this.#roles.all.find(({ folder }) => folder.folder === source.folder)?.name;
     this.#filters = missingFilters(this.#tasks, (node) => roleOf(node) ?? 'site');
@@ -160,7 +163,7 @@ class ProjectImport {
   #convertPlay(play: ReadPlay): void {
     const { entry, loaded, at } = play;
     const pattern = [entry.hosts].flat().join(',');
-    const parts = { project: this.#project, projectRoles: this.#roles, tasks: this.#tasks };
+    const parts = { project: this.#project, projectRoles: this.#roles, tasks: this.#tasks, playParts: this.#parts };
     const own = usageFor(play, { ...parts, localReads: this.#localReads });
     const usage = this.#options.withModules ? withPlan(own, this.#tasks.plan) : own;
     const omitted = verdictsOnPlay(play, usage).find(({ is }) => is === 'omitted');
@@ -194,12 +197,24 @@ class ProjectImport {
     const contents = { play, direct: exact?.direct, folders: [folder, ...roles.map((role) => role.folder)] };
     const convertedRoles = roles.map((role) => this.#convertRole(role, play, usage));
     const converted = this.#writePlay(name, contents, folder, convertedRoles, usage);
-    const rollout = rolloutOf(root, loaded.hosts.length, isFatalByDefault(this.#project));
+    const rollout = direct
+      ? throttleOf(root, loaded.hosts.length)
+      : rolloutOf(root, loaded.hosts.length, isFatalByDefault(this.#project));
     // They would count towards the batches of a rollout.
     const others = (rollout?.batch === undefined && exact?.others) || [];
     const delegates = this.#tasks.delegations.of(root).flatMap(({ hosts }) => hosts);
     for (const host of [...loaded.hosts, ...delegates, ...others]) this.#usedHosts.add(host);
-    this.#plays.push({ ...contents, name, at, pattern, rollout, others, hosts: loaded.hosts, converted });
+    this.#plays.push({
+      ...contents,
+      name,
+      at,
+      pattern,
+      rollout,
+      others,
+      steps: this.#parts.stepsOf(play),
+      hosts: loaded.hosts,
+      converted,
+    });
   }
 
   #writePlay(
@@ -226,6 +241,7 @@ class ProjectImport {
       delegations: this.#tasks.delegations
         .of(root)
         .map(({ id, hosts }) => ({ id, hosts: hosts.map((host) => names.get(host) ?? host) })),
+      steps: this.#parts.stepsOf(play),
       projectDirectory: this.#localReads.directoryOf(root),
       hasFilters: this.#filters.size > 0,
       name,

@@ -22,8 +22,10 @@ export interface Surroundings {
   readonly hasHostTasks?: boolean;
   /** True if the import also writes the site, and with it the rollouts. */
   readonly hasSite?: boolean;
-  /** True if all hosts wait for the entry, and need nothing else from it. */
-  readonly isAwaited?: boolean;
+  /** True if the hosts keep in step, which implements `run_once` and the limits on failures. */
+  readonly isInStep?: boolean;
+  /** The reason why they cannot do so at this entry. */
+  readonly obstacle?: string | undefined;
   /** The tags to skip. They do not apply to handlers. */
   readonly skipTags?: readonly string[];
   /** True if the tasks that the tags do not select have already been removed. */
@@ -108,8 +110,8 @@ const throttle: Rule = (value, { hasSite }) => {
 export const ANY_ERRORS_FATAL =
   '`any_errors_fatal` becomes a rollout that stops the run at the first failure. Hosts that have started the play finish it: set `batch` to limit how many';
 
-const anyErrorsFatal: Rule = (value, { hasSite }) => {
-  if (isNo(value)) return undefined;
+const anyErrorsFatal: Rule = (value, { hasSite, isInStep }) => {
+  if (isNo(value) || isInStep) return undefined;
   return differs(
     hasSite ? ANY_ERRORS_FATAL : '`any_errors_fatal` is lost: set `rollout: { maxFailed: 1 }` in the site',
     'between hosts',
@@ -196,12 +198,14 @@ export const KEYWORDS: Readonly<Record<string, Rule>> = {
   local_action: () => left('`local_action`'),
   loop: converted,
   loop_control: loopControl,
-  max_fail_percentage: () =>
-    differs(
-      '`max_fail_percentage` becomes `maxFailed` of a rollout, which counts the failures of all batches together. ' +
-        'Hosts that have started the play finish it, and later plays do not start after any failure',
-      'between hosts',
-    ),
+  max_fail_percentage: (_, { isInStep }) =>
+    isInStep
+      ? undefined
+      : differs(
+          '`max_fail_percentage` becomes `maxFailed` of a rollout, which counts the failures of all batches together. ' +
+            'Hosts that have started the play finish it, and later plays do not start after any failure',
+          'between hosts',
+        ),
   module_defaults: () => left('`module_defaults`'),
   name: converted,
   no_log: noLog,
@@ -217,8 +221,8 @@ export const KEYWORDS: Readonly<Record<string, Rule>> = {
   rescue: (_, { hasHostTasks }) => (hasHostTasks ? undefined : left('a block with `rescue`')),
   retries: converted,
   roles: converted,
-  run_once: (value, { isAwaited }) =>
-    isNo(value) || isAwaited
+  run_once: (value, { isInStep }) =>
+    isNo(value) || isInStep
       ? undefined
       : differs(
           'the other hosts do not wait for `run_once` tasks, and compute their own facts. With --limit, the tasks are skipped unless it includes the first host',
@@ -278,5 +282,6 @@ export function verdictsOn(surroundings: Surroundings): readonly Verdict[] {
     );
   });
   const omitted = verdicts.find(({ is }) => is === 'omitted');
-  return omitted === undefined ? verdicts : [omitted];
+  if (omitted !== undefined) return [omitted];
+  return surroundings.obstacle === undefined ? verdicts : [left(surroundings.obstacle), ...verdicts];
 }

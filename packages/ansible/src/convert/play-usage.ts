@@ -4,6 +4,7 @@ import { deferTask } from './direct/defer-task.ts';
 import type { LoadedProject } from './load-project.ts';
 import type { LocalReads } from './local-reads.ts';
 import type { ProjectTasks } from './plan-host-tasks.ts';
+import type { PlayParts } from './play-parts.ts';
 import type { ProjectRoles } from './project-roles.ts';
 import type { ReadPlay } from './read-play.ts';
 import { UNSELECTED_TAG } from './tag-selection.ts';
@@ -17,12 +18,13 @@ interface Parts {
   readonly projectRoles: ProjectRoles;
   readonly tasks: ProjectTasks;
   readonly localReads: LocalReads;
+  readonly playParts: PlayParts;
 }
 
 export const roleEntriesOf = ({ entry, file, path }: ReadPlay) => readRoleEntries(entry.roles, file, path);
 
 /** Returns the usage of all plays that share a role with this one, since a role is converted once for all of them. */
-export function usageFor(play: ReadPlay, { project, projectRoles, tasks, localReads }: Parts): Usage {
+export function usageFor(play: ReadPlay, { project, projectRoles, tasks, localReads, playParts }: Parts): Usage {
   const roles = projectRoles.of(play);
   const related = [...tasks.roots.keys()].filter(
     (other) => other === play || projectRoles.of(other).some((role) => roles.includes(role)),
@@ -41,14 +43,13 @@ export function usageFor(play: ReadPlay, { project, projectRoles, tasks, localRe
     // A block is only outside the graph if it wraps a handler.
     const node = graph.nodeOf(entry);
     const isHandler = node?.isHandler ?? level === 'block';
-    const isAwaited =
-      isSelected && node !== undefined && entry.run_once !== undefined && delegations.coversRunOnce(node);
     return {
       ...own.surroundingsOf(entry, level),
       hasSite: true,
       skipTags: isHandler ? [] : skipTags,
       isSelected,
-      isAwaited,
+      isInStep: isSelected,
+      obstacle: playParts.obstacleTo(entry),
     };
   };
   return {
@@ -57,6 +58,7 @@ export function usageFor(play: ReadPlay, { project, projectRoles, tasks, localRe
     delegations,
     localReads,
     ...(project.direct && { defer: (entry: Dict) => deferTask(entry, tasks) }),
-    mayMissFirstHost: (entry: Dict) => mayMissFirstHost(graph.nodeOf(entry)),
+    markOf: (entry: Dict) => playParts.markOf(entry),
+    mayMissFirstHost: (entry: Dict) => !isSelected && mayMissFirstHost(graph.nodeOf(entry)),
   };
 }

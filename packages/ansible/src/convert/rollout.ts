@@ -35,3 +35,9 @@ export function rolloutOf(play: TaskNode, hostCount: number, isFatalByDefault = 
   const tolerated = Math.floor((smallest * (Number.parseFloat(String(percentage)) || 0)) / 100);
   return { ...batch, maxFailed: Math.max(1, Math.min(tolerated + 1, smallest)) };
 }
+
+/** Like `rolloutOf`, for a play whose parts keep to its failure limits. */
+export function throttleOf(play: TaskNode, hostCount: number): PlayRollout | undefined {
+  const batch = rolloutOf(play, hostCount)?.batch;
+  return batch === undefined ? undefined : { batch };
+}

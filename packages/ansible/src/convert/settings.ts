@@ -39,7 +39,7 @@ export function verdictOnSetting({ name, value }: Setting, isDirect = false): Ve
   if (isDirect && name === 'DEFAULT_MANAGED_STR' && !String(value).includes('%')) return undefined;
   if (CONVERTED.test(name) || IRRELEVANT.test(name)) return undefined;
   if (name === 'ANY_ERRORS_FATAL')
-    return isNo(value) ? undefined : { is: 'differs', why: ANY_ERRORS_FATAL, impact: 'between hosts' };
+    return isNo(value) || isDirect ? undefined : { is: 'differs', why: ANY_ERRORS_FATAL, impact: 'between hosts' };
   if (/_become_plugin\.user$|^ANSIBLE_SU(DO)?_USER$/.test(name))
     return { is: 'left', why: `the setting ${name} is not supported: use become_user` };
   const isHarmless = UNSUPPORTED[name];

@@ -1,6 +1,6 @@
 import type { DirectPlay } from '../direct/direct-play.ts';
 import { type Dict, isDict } from '../jinja/values.ts';
-import type { Delegation } from '../parts.ts';
+import type { Delegation, PlaySteps } from '../parts.ts';
 import { Code } from './code.ts';
 import { allComments, commentsByKey, commentsOn } from './comments.ts';
 import type { Difference } from './context.ts';
@@ -31,6 +31,7 @@ export interface PlayInput {
   readonly direct?: DirectPlay | undefined;
   readonly sharesFacts?: boolean;
   readonly delegations: readonly Delegation[];
+  readonly steps: PlaySteps | undefined;
   /** True if the site has a filters.ts. */
   readonly hasFilters: boolean;
   /** The playbook's directory in the project, if the play needs project.ts. */
@@ -109,7 +110,7 @@ export function writePlay(input: PlayInput, options: RoleOptions): ConvertedRole
       .filter((role, i, all) => all.lastIndexOf(role) === i)
       .flatMap((role) => context.roleOf(role) ?? [])
       .map((role) => new SourceCode(role)),
-    delegations: input.delegations,
+    ...(input.steps ? { steps: input.steps } : { delegations: input.delegations }),
     ...(input.hasFilters && { filters: new SourceCode('filters') }),
     ...(projectDirectory !== undefined && { project: new SourceCode('project') }),
     ...((projectDirectory ?? '.') !== '.' && { playbook_dir: projectDirectory }),

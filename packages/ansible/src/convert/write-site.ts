@@ -1,5 +1,6 @@
 import { createHash } from 'node:crypto';
 import { isDeepStrictEqual } from 'node:util';
+import type { PlaySteps } from '../parts.ts';
 import { Code, type Entries } from './code.ts';
 import { dataCode, key, literal, SourceCode, writeData } from './expression.ts';
 import type { LoadedProject } from './load-project.ts';
@@ -25,6 +26,7 @@ export interface SiteInput {
     readonly at: string;
     readonly pattern: string;
     readonly rollout: PlayRollout | undefined;
+    readonly steps: PlaySteps | undefined;
     readonly hosts: readonly string[];
     /** The hosts that run none of its tasks, but whose facts it reads. */
     readonly others: readonly string[];
@@ -56,6 +58,8 @@ export function writeSite(input: SiteInput): string {
   const { name, left, plays, usesSecrets } = input;
   const body = new Code(2);
   if (plays.length > 0) body.line(`const inventory = variables(${usesSecrets ? 'secret' : ''});`);
+  const needsKey = plays.some(sharesResults);
+  if (needsKey) body.line(`const resultsKey = secret(${literal(`${roleNameOf(name)}/results`)}, { generate: 32 });`);
   for (const index of plays.keys()) writeUse(body, index, input);
   // These come last, because TypeScript reports spurious errors in code after a call that never returns.
   for (const { at, what } of left) body.line(`todo(${literal(`${at}: ${what}`)});`);
@@ -74,11 +78,14 @@ export function writeSite(input: SiteInput): string {
     code.line(`name: ${literal(roleNameOf(name))},`);
     if (input.only === undefined) code.line('hosts,');
     else writeData(code, 'hosts: ', selectedHosts(input.only), ',');
-    code.block(`use: (${usesSecrets ? '{ secret }' : ''}) => {`, () => code.lines(body.text()), '},');
+    code.block(`use: (${usesSecrets || needsKey ? '{ secret }' : ''}) => {`, () => code.lines(body.text()), '},');
   };
   code.block('export default defineSite({', properties, '});');
   return code.text();
 }
+
+const sharesResults = ({ steps }: SiteInput['plays'][number]): boolean =>
+  steps?.parts.some(({ shares }) => shares !== undefined) === true;
 
 const useOf = (play: string): string => variableOf(`${play} done`);
 
@@ -108,7 +115,11 @@ function writeUse(code: Code, index: number, { plays, groups, names, tags }: Sit
     ...(rollout === undefined ? [] : [['rollout', dataCode(rollout)] as const]),
   ];
   const others = play.others.length > 0 && dataCode(play.others.map((host) => names.get(host)));
-  const more = [...(isInOrder ? [] : [`order: ${list}`]), ...(others ? [`delegates: ${others}`] : [])];
+  const more = [
+    ...(isInOrder ? [] : [`order: ${list}`]),
+    ...(others ? [`delegates: ${others}`] : []),
+    ...(sharesResults(play) ? ['resultsKey'] : []),
+  ];
   const parameters = more.length === 0 ? 'inventory' : `{ ...inventory, ${more.join(', ')} }`;
   code.call(`${next === undefined ? '' : `const ${useOf(play.name)} = `}${playVariable(play.name)}.on`, [
     others ? `[...${list}, ...${others}]` : list,

@@ -101,6 +101,8 @@ export class TaskWriter {
     this.#code.gap();
     this.#code.comments(allComments(commentsOn(entry), ['block', 'rescue', 'always']));
     this.#code.line(`// ${title === '' ? '' : `${title} `}(${at})${first?.is === 'omitted' ? `: ${first.why}` : ''}`);
+    const mark = this.#context.usage.markOf?.(entry);
+    if (mark !== undefined) this.#code.call('t.reach', [literal(mark)]);
     const left =
       first?.is === 'omitted'
         ? undefined

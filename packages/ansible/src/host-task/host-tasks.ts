@@ -33,6 +33,8 @@ export class HostTasks {
   readonly #newFlags: string[] = [];
   /** True if a later play reads this one's results. */
   sharesFacts = false;
+  /** The variables that all hosts get from the one that runs a `run_once` task. */
+  sharedResults: readonly string[] = [];
 
   constructor(variables: Variables, runner: TaskRunner, current: Pick<Current<never>, 'role'>) {
     this.#variables = variables;
@@ -77,11 +79,12 @@ export class HostTasks {
     const keywords = (...names: readonly string[]) => runner.keywords(own, names);
     const options = keywords('delegate_to', 'ignore_errors', 'no_log', 'notify', 'run_once', 'timeout');
     if (options.delegate_to !== undefined) this.assertNotEnded('a delegated task');
-    // As elsewhere, each host computes its own facts.
-    const isOwnFact = module === 'set_fact' && !(task.exact && options.delegate_to);
+    // In an imported site, each host computes its own facts.
+    const isOwnFact = module === 'set_fact' && !task.exact;
     if (yes(options, 'run_once') && !runner.isFirstHost && !isOwnFact) {
       const missing = new HostMember(register ?? '', ', because its task runs only on the first host');
-      variables.add(Object.fromEntries([...registered, ...sets].map((variable) => [variable, missing])), 'set_fact');
+      const lacking = [...registered, ...sets].filter((variable) => !this.sharedResults.includes(variable));
+      variables.add(Object.fromEntries(lacking.map((variable) => [variable, missing])), 'set_fact');
       return;
     }
     const outputs = [...registered, ...sets, ...(module === 'set_fact' ? Object.keys(args) : [])];

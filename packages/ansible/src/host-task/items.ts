@@ -26,12 +26,32 @@ export interface HostTaskData {
   readonly introduces?: readonly string[];
   readonly reboot?: RebootRequest | undefined;
   readonly marker?: string;
+  /** The `send` or `receive` parameter of an item that runs no task. */
+  readonly transfer?: object;
 }
 
 const dataOf = ({ params }: Item): HostTaskData => params as unknown as HostTaskData;
 
 export const markerPath = (play: string, name: string): string =>
   `${MARKERS}/${play}-${createHash('sha256').update(name).digest('hex').slice(0, 16)}`;
+
+/** The file from which the controller fetches the results that a part of a play passes on. */
+export const sealedResultsPath = (play: string, part: number): string => `${DIRECTORY}/${play}-part-${part}.sealed`;
+
+/** Returns an item that sends results to the other hosts, or receives them. */
+export function transferItem(names: readonly string[], transfer: object, part: number, at: Item['at']): Item {
+  const spec = { module: 'set_fact', calls: [], flags: {} };
+  const params = {
+    spec,
+    transfer,
+    packed: {},
+    changesNothing: true,
+    topics: [],
+    sets: 'send' in transfer ? [] : names,
+  };
+  const key = `${'send' in transfer ? 'send' : 'receive'} ${names.join(', ').slice(0, 100)} in part ${part}`;
+  return { kind: 'ansible.task', key, params, guard: {}, notify: [], at, part };
+}
 
 /** Returns the parameters of a command that counts as a change exactly if the marker exists, and removes it. */
 export const relayParams = (marker: string): Item['params'] => ({
@@ -58,8 +78,8 @@ export interface Results {
   readonly play: string;
   /** The earlier plays on this host whose results this one reads. */
   readonly factsFrom: readonly string[];
-  /** The part of the play. Parts after the first keep the results of the earlier ones. */
-  readonly part: number;
+  /** The part of the play to declare. Parts after the first keep the results of the earlier ones. Default: all items. */
+  readonly part?: number;
   /** True if a later part or play reads the results, even if there are none. */
   readonly isRead: boolean;
 }
@@ -78,13 +98,13 @@ function checksOf(tasks: readonly Item[]): ReadonlyMap<Item, CheckSpec | undefin
 }
 
 function hostTaskParams(item: Item, play: string, check: CheckSpec | undefined): Item {
-  const { spec, changesNothing, topics, marker } = dataOf(item);
+  const { spec, changesNothing, topics, marker, transfer } = dataOf(item);
   const { shell, changed } = item.guard;
   const follows = followedBy(item);
   const params = {
     directory: DIRECTORY,
     play,
-    task: { ...spec, guard: shell, check },
+    ...(transfer ?? { task: { ...spec, guard: shell, check } }),
     runOn: changed,
     follows: follows.length === 0 ? undefined : follows,
     marker,
@@ -95,14 +115,41 @@ function hostTaskParams(item: Item, play: string, check: CheckSpec | undefined):
   return { ...item, guard: {}, params: JSON.parse(JSON.stringify(params)) };
 }
 
+/** Returns the tasks of earlier parts whose results a plan needs in order to check `tasks`. */
+function inputsOf(
+  tasks: readonly Item[],
+  earlier: readonly Item[],
+  checks: ReadonlyMap<Item, CheckSpec | undefined>,
+): readonly Item[] {
+  const readBy = (task: Item) =>
+    checks.get(task) ? [...(checks.get(task)?.needs ?? []), ...Object.keys(dataOf(task).spec.flags)] : [];
+  const needed = new Set(tasks.flatMap(readBy));
+  const inputs: Item[] = [];
+  for (const task of earlier.toReversed()) {
+    if (!checks.get(task)?.sets.some((name) => needed.has(name))) continue;
+    inputs.unshift(task);
+    for (const name of readBy(task)) needed.add(name);
+  }
+  return inputs;
+}
+
 /** Gives host tasks the parameters of their resource, and adds a resource that prepares the host for them. */
-export function withHostTasks(items: readonly Item[], results: Results, at: Item['at']): readonly Item[] {
+export function withHostTasks(all: readonly Item[], results: Results, at: Item['at']): readonly Item[] {
   const { play, factsFrom, part, isRead } = results;
-  const keepsFacts = part > 0;
-  const tasks = items.filter(({ kind }) => kind === 'ansible.task');
+  const keepsFacts = (part ?? 0) > 0;
+  const isTask = ({ kind }: Item) => kind === 'ansible.task';
+  const items = all.filter((item) => part === undefined || (item.part ?? 0) === part);
+  const [tasks, allTasks] = [items.filter(isTask), all.filter(isTask)];
+  if (!keepsFacts) rehearse(allTasks.map((task) => ({ ...task, ...dataOf(task) })));
   if (tasks.length === 0 && (!isRead || keepsFacts)) return items;
-  rehearse(tasks.map((task) => ({ ...task, ...dataOf(task) })));
-  const modules = Object.assign({}, ...tasks.map((task) => dataOf(task).packed));
+  const checks = checksOf(allTasks);
+  const inputs = inputsOf(
+    tasks,
+    allTasks.filter((task) => (task.part ?? 0) < (part ?? 0)),
+    checks,
+  );
+  const earlier = inputs.map((task) => hostTaskParams(task, play, checks.get(task)).params.task);
+  const modules = Object.assign({}, ...[...inputs, ...tasks].map((task) => dataOf(task).packed));
   const start: Item = {
     kind: 'ansible.task',
     key: `prepare the tasks of ${play}${keepsFacts ? `, part ${part}` : ''}`,
@@ -114,6 +161,7 @@ export function withHostTasks(items: readonly Item[], results: Results, at: Item
         modules,
         factsFrom,
         keepsFacts,
+        ...(earlier.length > 0 && { earlier }),
         runsAlways: tasks.some(({ guard }) => guard.changed === undefined),
       },
       changesNothing: true,
@@ -122,7 +170,6 @@ export function withHostTasks(items: readonly Item[], results: Results, at: Item
     notify: [],
     at,
   };
-  const checks = checksOf(tasks);
   const resourcesOf = (task: Item): readonly Item[] => {
     const { reboot } = dataOf(task);
     return [hostTaskParams(task, play, checks.get(task)), ...(reboot ? rebootItems(task, reboot, DIRECTORY) : [])];

@@ -16,6 +16,7 @@ import { failedItem, failureReason } from './failure.ts';
 import { predictor } from './predict.ts';
 import type { ansibleTask } from './resource.ts';
 import { runModule } from './run-module.ts';
+import { openResults, sealResults } from './shared-results.ts';
 import type { TaskSpec } from './spec.ts';
 import { Store, writePrivate } from './store.ts';
 
@@ -94,9 +95,21 @@ async function runTask(host: Host, params: Params, task: TaskSpec): Promise<Outc
   return result.changed === true ? warnings[0] : UNCHANGED;
 }
 
+async function transfer(host: Host, { directory, play, send, receive }: Params): Promise<Outcome> {
+  const store = new Store(host, directory, play);
+  const facts = await store.facts();
+  if (send !== undefined) {
+    const results = Object.entries(facts).filter(([name]) => send.names.includes(name));
+    await writePrivate(host, send.path, sealResults(Object.fromEntries(results), send.key));
+  }
+  if (receive !== undefined) await store.saveFacts({ ...facts, ...openResults(receive.sealed, receive.key) });
+  return UNCHANGED;
+}
+
 async function write(host: Host, params: Params): Promise<Outcome> {
   const task = params.task as unknown as TaskSpec;
   try {
+    if (params.send ?? params.receive) return await transfer(host, params);
     return params.start === undefined
       ? await runTask(host, params, task)
       : void (await startPlay(host, params, params.start));
@@ -124,6 +137,8 @@ const predicted = new WeakMap<Params, Partial<State>>();
 async function read(host: Host, resources: readonly Params[]): Promise<readonly Observed<State>[]> {
   const start = resources[0]?.start;
   const predict = host.isPlan && start && predictor(host, start);
+  // Each part of a play is planned on its own, so check the tasks again whose results this one reads.
+  for (const task of start?.earlier ?? []) await predict?.(task as unknown as TaskSpec);
   const found: Observed<State>[] = [];
   for (const params of resources) {
     const prediction = params.task && (await predict?.(params.task as unknown as TaskSpec));

@@ -19,12 +19,21 @@ export const ansibleTask = defineKind({
         launcher: z.string().max(20_000),
         modules: z.record(z.string(), packed),
         keepsFacts: z.boolean(),
+        earlier: z.array(z.record(z.string(), z.unknown())).optional(),
         runsAlways: z.boolean().optional(),
         factsFrom: z.array(z.string().max(100)),
       })
       .optional()
       .describe('Instead of running a task, stores the modules and forgets the results of the previous apply.'),
     task: z.record(z.string(), z.unknown()).optional().describe('The module, arguments, conditions and variables.'),
+    send: z
+      .strictObject({ names: z.array(z.string()), key: z.string(), path: z.string() })
+      .optional()
+      .describe('Instead of running a task, encrypts these variables into a file, for the other hosts.'),
+    receive: z
+      .strictObject({ sealed: z.string().max(100_000), key: z.string() })
+      .optional()
+      .describe('Instead of running a task, sets the variables that another host has sent.'),
     runOn: ids.optional().describe('Runs the task only after one of these resources has changed.'),
     follows: ids.optional().describe('The resources whose changes the task depends on, including `runOn`.'),
     marker: z.string().max(300).optional().describe('A file to create if the task reports a change, for its handlers.'),

@@ -8,7 +8,7 @@ import { paintOutcome, type Style } from './style.ts';
  * Skip reasons that are not worth printing: they follow from another reported outcome, or only mean that nothing
  * started.
  */
-const CONSEQUENCES: ReadonlySet<string> = new Set(['upstream', 'not_begun']);
+const CONSEQUENCES: ReadonlySet<string> = new Set(['upstream', 'host_failed', 'not_begun']);
 
 /**
  * Lists the skipped instances grouped by reason, except those that were skipped as a consequence of another failure.

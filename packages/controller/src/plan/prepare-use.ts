@@ -2,6 +2,7 @@ import type { Fault, HostName, JsonObject, RunEventOf, SiteDocument, UseName } f
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import { WITHHELD } from '@rolecall/protocol/withheld';
 import { decide, isCluster } from './decisions/decide.ts';
+import type { Observed } from './decisions/observe.ts';
 import type { PlanDeps } from './deps.ts';
 import type { Evaluator } from './evaluator/evaluator.ts';
 import { formsCluster } from './graph/forms-cluster.ts';
@@ -22,6 +23,8 @@ export interface UseInputs {
   readonly uses: ReadonlyMap<string, PreparedUse>;
   readonly given: LastGiven;
   readonly recorded: readonly RunEventOf<'decided'>[] | undefined;
+  readonly isDue?: ((use: UseName) => boolean) | undefined;
+  readonly observed?: Observed;
   readonly observes: boolean;
   readonly assumesBlank?: boolean | undefined;
   readonly asked: boolean;
@@ -60,6 +63,7 @@ export async function prepareUse(
   const peers = seen.filter((member) => member !== undefined);
   const unseen = hosts.find((_, index) => seen[index] === undefined);
   try {
+    if (document.plansLate && !known.isDue?.(name)) throw new NotKnownYet(document.after[0] ?? 'the plan');
     const params = {
       ...(await paramsOf(deps, evaluator, known, name, document.params)),
       ...(await rotationParams(deps, site.name, role, document)),
@@ -120,13 +124,13 @@ export async function paramsOf(
 async function decided(
   { services }: PlanDeps,
   evaluator: Evaluator,
-  { site, recorded, observes, assumesBlank, asked, anew, repeats }: UseInputs,
+  { site, recorded, observes, assumesBlank, asked, anew, repeats, observed }: UseInputs,
   use: Pick<PreparedUse, 'role' | 'hosts'>,
   context: UseContext,
 ): Promise<Pick<PreparedUse, 'context' | 'decision'>> {
   if (!isCluster(use)) return { context, decision: null };
   const before = recorded?.find((event) => event.use === context.use);
-  const options = { site, observes, assumesBlank, asked, anew, repeats };
+  const options = { site, observes, assumesBlank, asked, anew, repeats, observed };
   const decision = before ?? (await decide(services, evaluator, options, use, context));
   return { context: { ...context, record: decision.record, decided: decision.decided }, decision };
 }

@@ -66,6 +66,8 @@ export interface PrepareRequest {
   readonly restarts?: readonly UseName[];
   /** Decisions already made for this run, reused so that a restarted controller resumes it without querying again. */
   readonly recorded?: readonly RunEventOf<'decided'>[];
+  /** Returns whether a use with `plansLate` can be planned now. */
+  readonly isDue?: (use: UseName) => boolean;
   /** Whether to query live systems. If false, every cluster is treated as new. */
   readonly observes?: boolean;
   /** With `observes: false`, evaluates roles as if their hosts were blank. The result must never be applied. */
@@ -110,6 +112,8 @@ export async function prepare(deps: PlanDeps, request: PrepareRequest): Promise<
     uses,
     given: lastGiven(services.database, site.name, request.isAway ?? ((host) => !services.hub.isLinked(host))),
     recorded: request.recorded,
+    isDue: request.isDue,
+    observed: new Map(),
     observes: request.observes ?? true,
     assumesBlank: request.assumesBlank,
     asked: request.asked ?? false,
@@ -220,6 +224,7 @@ export async function prepareInstance(
   host: HostName,
 ): Promise<PreparedInstance> {
   const instance = instanceId(use, host);
+  const tolerate = site.uses.find((document) => document.use === use)?.tolerate;
   const common = {
     instance,
     host,
@@ -228,6 +233,7 @@ export async function prepareInstance(
     maxUnavailable: role.cluster.maxUnavailable,
     together: role.cluster.together,
     ...(role.cluster.togetherOn && { togetherOn: role.cluster.togetherOn }),
+    ...(tolerate && !tolerate.except?.includes(host) && { mayFail: { group: tolerate.group, max: tolerate.failures } }),
     formed: context?.record?.formed ?? false,
     parts: role.has,
     ...(isLibraryCode(role.source) && { installed: true as const }),

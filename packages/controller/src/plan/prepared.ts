@@ -73,6 +73,7 @@ export interface PreparedInstance {
   readonly together: boolean;
   /** Resources (`KIND:KEY`) whose changes rule out a rolling restart. */
   readonly togetherOn?: readonly string[];
+  readonly mayFail?: { readonly group: UseName; readonly max: number };
   readonly formed: boolean;
   readonly parts: readonly RolePart[];
   /** Its role comes from a package. */

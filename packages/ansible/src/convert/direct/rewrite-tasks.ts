@@ -12,7 +12,7 @@ import { sendLocalRequests } from './local-requests.ts';
 import { failOnMissingHandlers } from './missing-handlers.ts';
 import { applyModuleDefaults } from './module-defaults.ts';
 import { pathOperations } from './path-operations.ts';
-import { dropNeedlessRunOnce, waitForRunOnce } from './run-once.ts';
+import { dropNeedlessDelegation, dropNeedlessRunOnce } from './run-once.ts';
 import { checkSharedFiles, shareDelegatedFiles } from './shared-values.ts';
 import { staleFacts } from './stale-facts.ts';
 
@@ -59,7 +59,7 @@ export function rewriteTasks(playbook: Playbook): readonly Finding[] {
   anchorSources(playbook);
   const requests = sendLocalRequests(playbook);
   dropNeedlessRunOnce(playbook);
-  waitForRunOnce(playbook);
+  dropNeedlessDelegation(playbook);
   const findings = [
     ...requests,
     ...backgroundPrograms(playbook),

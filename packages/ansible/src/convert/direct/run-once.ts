@@ -1,12 +1,10 @@
 import { isDeepStrictEqual } from 'node:util';
 import { HOST_VALUE } from '../../jinja/host-filters.ts';
-import { isOn } from '../host-task-reasons.ts';
+import { OF_HOST } from '../host-dependence.ts';
 import { isYes } from '../keywords.ts';
 import { readTask } from '../read-task.ts';
 import { ancestorsOf, type TaskNode } from '../task-graph.ts';
 import { alwaysRuns, nodesOf, type Playbook, removeKeys } from './edit-tasks.ts';
-
-const OF_HOST = /^(ansible_(?!version$)|inventory_)|^(group_names|hostvars|vars|lookup|query|q)$/;
 
 /** Removes `run_once` where it makes no difference: with one host, or if each host would compute the same. */
 export function dropNeedlessRunOnce({ project, roots, plan: { flow } }: Playbook): void {
@@ -42,12 +40,12 @@ export function dropNeedlessRunOnce({ project, roots, plan: { flow } }: Playbook
   for (const { entry } of alone) removeKeys(entry, 'run_once', 'serial', 'throttle');
 }
 
-/** Delegates `run_once` tasks to the host that runs them anyway, because all hosts wait for a delegated task. */
-export function waitForRunOnce({ plan: { flow } }: Playbook): void {
-  for (const node of flow.nodes) {
-    const { entry, isLeaf, parents } = node;
-    const isPlaced = ['delegate_to', 'local_action', 'connection'].some((keyword) => isOn(node, keyword));
-    if (isYes(entry.run_once) && (isLeaf || entry.block) && !isPlaced && parents.every(alwaysRuns))
-      Object.assign(entry, { delegate_to: '{{ ansible_play_hosts[0] }}' });
+/** A `run_once` task that is delegated to the first host runs there anyway, where it can use that host's results. */
+export function dropNeedlessDelegation({ roots, delegations }: Playbook): void {
+  const isOnFirst = new Map<TaskNode, boolean>();
+  for (const [{ loaded }, root] of roots) {
+    for (const node of nodesOf(root).filter(({ entry }) => isYes(entry.run_once) && entry.delegate_to !== undefined))
+      isOnFirst.set(node, isOnFirst.get(node) !== false && delegations.delegateOf(node, root) === loaded.hosts[0]);
   }
+  for (const [{ entry }, isNeedless] of isOnFirst) if (isNeedless) removeKeys(entry, 'delegate_to');
 }

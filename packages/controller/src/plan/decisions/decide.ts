@@ -15,7 +15,7 @@ import { formsCluster } from '../graph/forms-cluster.ts';
 import { appliedHosts, recordFor } from '../history/moved-names.ts';
 import type { PreparedUse, UseContext } from '../prepared.ts';
 import { anyHostFound } from './any-host-found.ts';
-import { type Answers, observe } from './observe.ts';
+import { type Answers, type Observed, observe } from './observe.ts';
 
 type Decision = RunEventOf<'decided'>;
 
@@ -33,6 +33,7 @@ interface QueryOptions {
   readonly anew?: UseName | undefined;
   /** Whether the run repeats a version that is already deployed. */
   readonly repeats?: boolean | undefined;
+  readonly observed?: Observed | undefined;
 }
 
 /**
@@ -42,7 +43,7 @@ interface QueryOptions {
 export async function decide(
   services: Services,
   evaluator: Evaluator,
-  { site, observes, assumesBlank, asked, anew, repeats }: QueryOptions,
+  { site, observes, assumesBlank, asked, anew, repeats, observed }: QueryOptions,
   { role, hosts }: Pick<PreparedUse, 'role' | 'hosts'>,
   before: UseContext,
 ): Promise<Decision> {
@@ -56,7 +57,7 @@ export async function decide(
   const shouldObserve = observes && role.has.includes('observe');
   if (shouldObserve && !asked && known === null && formsCluster({ role }))
     requireAllOnline(services, before.use, hosts);
-  const answers = shouldObserve ? await observe(services, evaluator, asking) : {};
+  const answers = shouldObserve ? await observe(services, evaluator, asking, observed) : {};
   const decided = role.has.includes('decide')
     ? await evaluator.ask({
         call: 'decide',

@@ -3,6 +3,7 @@ import { ControllerError } from '@rolecall/protocol/controller-error';
 import { askHost } from '../../agents/hub/ask-host.ts';
 import type { Services } from '../../contract/services.ts';
 import type { QuestionSource } from '../../contract/unapproved.ts';
+import { cached } from '../cached.ts';
 import type { Evaluator } from '../evaluator/evaluator.ts';
 import type { UseContext } from '../prepared.ts';
 import { isPrivateAnswer } from '../scope/private-files.ts';
@@ -10,24 +11,31 @@ import { UNAPPROVED, whyWithheld } from '../scope/withheld.ts';
 
 export type Answers = Record<string, Record<HostName, Answer>>;
 
+/** The answers of one plan, by host and queries. The parts of a playbook's play all ask the same. */
+export type Observed = Map<string, Promise<readonly (Answer | undefined)[]>>;
+
 /**
  * Runs a role's `observe` queries on every connected member. Offline members are skipped, and an unknown result is an
  * error.
  * @throws ControllerError `not_observed`, `unapproved`
  */
-export async function observe(services: Services, evaluator: Evaluator, context: UseContext): Promise<Answers> {
+export async function observe(
+  services: Services,
+  evaluator: Evaluator,
+  context: UseContext,
+  observed: Observed = new Map(),
+): Promise<Answers> {
   const answers: Answers = {};
   await Promise.all(
     context.peers
       .filter(({ name }) => services.hub.isLinked(name))
       .map(async ({ name }) => {
         const asks = Object.entries(await evaluator.ask({ call: 'observe', ...context, host: name }));
-        const results = await askMember(
-          services,
-          { bundle: evaluator.bundle, use: context.use },
-          name,
-          asks.map(([, ask]) => ask),
-        );
+        const queries = asks.map(([, ask]) => ask);
+        const source = { bundle: evaluator.bundle, use: context.use };
+        // Without an approval, what may be asked depends on the use.
+        const key = JSON.stringify([name, queries, services.unapproved && context.use]);
+        const results = await cached(observed, key, () => askMember(services, source, name, queries));
         for (const [i, [observation, ask]] of asks.entries()) {
           const answer = results[i];
           if (answer === undefined) continue;

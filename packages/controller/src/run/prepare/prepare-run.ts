@@ -1,4 +1,4 @@
-import type { HostName, Input, RunEventOf } from '@rolecall/protocol';
+import type { HostName, Input, RunEventOf, UseName } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import {
   type PlanDeps,
@@ -8,6 +8,7 @@ import {
   preparePatch,
   prepareRecipe,
 } from '../../plan/index.ts';
+import { upstreamOf } from '../schedule/upstream.ts';
 import { recipeRequestOf } from '../state/intent.ts';
 import type { RunState } from '../state/state.ts';
 import { restoreAttempts } from './restore-attempts.ts';
@@ -34,7 +35,8 @@ export async function prepareRun(
   switch (intent.is) {
     case 'converge': {
       const plannedHosts = planned?.instances.values().flatMap(({ job, host }) => (job === null ? host : [])) ?? [];
-      return prepare(deps, { bundle, limit, plannedHosts, restarts, tags, skipTags, ...options });
+      const isDue = (use: UseName) => planned?.created?.mode === 'apply' && hasReached(planned, use);
+      return prepare(deps, { bundle, limit, plannedHosts, isDue, restarts, tags, skipTags, ...options });
     }
     case 'destroy':
       return prepareDestroy(deps, bundle, limit);
@@ -54,4 +56,10 @@ export async function prepareRun(
     case 'check':
       throw new ControllerError('malformed', 'a drift check is started with drift.check or sites.check');
   }
+}
+
+/** Whether everything that a use depends on has ended, and some of its hosts are still in the run. */
+function hasReached(run: RunState, use: UseName): boolean {
+  const member = run.instances.ofUse(use).find(({ outcome }) => outcome !== 'skipped');
+  return member !== undefined && upstreamOf(run, member).every(({ phase }) => phase === 'ended');
 }

@@ -53,7 +53,7 @@ export type Move =
 export function applyMove(before: InstanceState, move: Move): InstanceState {
   switch (move.do) {
     case 'end':
-      return { ...before, phase: 'ended', outcome: move.outcome };
+      return { ...before, phase: 'ended', outcome: move.outcome, fault: move.fault };
     case 'assign':
       return {
         ...before,

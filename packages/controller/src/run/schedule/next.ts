@@ -87,6 +87,8 @@ function checkHealth(node: InstanceState, index: RoundIndex): Move {
 function start(instance: InstanceState, index: RoundIndex): Move | undefined {
   if (instance.step?.always === true) return startFinallyStep(instance, index);
   if (index.run.cancelling > 0) return end(instance, 'cancelled');
+  const dropped = index.dropouts.reasonToSkip(instance);
+  if (dropped !== undefined) return end(instance, 'skipped', dropped);
   const broken = brokenFor(index, instance);
   if (broken !== undefined) {
     return end(instance, 'skipped', { code: 'upstream', message: brokenBy(broken, instance, index) });

@@ -18,6 +18,7 @@ import type { InstanceState } from '../state/instance-state.ts';
 import { holdsHost, isDown, isEstablished, isUnstaged, isUp } from '../state/instance-status.ts';
 import { allowsDowntime } from '../state/intent.ts';
 import type { RunState } from '../state/state.ts';
+import { Dropouts } from './dropouts.ts';
 import { type ClusterHealth, EMPTY_ENVIRONMENT, type Environment, HEALTHY } from './environment.ts';
 import { InterruptionIndex } from './interruption-index.ts';
 import { asHolder, holderOf, holdsLocks, isUnsettled, locksOf } from './locks.ts';
@@ -43,6 +44,7 @@ export class RoundIndex {
   readonly run: RunState;
   readonly rollouts: RolloutIndex;
   readonly interruptions: InterruptionIndex;
+  readonly dropouts = new Dropouts();
   readonly site: string;
   readonly preparing: Environment['preparing'];
   /** The uses whose first start need not follow their order, or wait for some of their dependencies. */
@@ -240,6 +242,7 @@ export class RoundIndex {
   }
 
   #hold(now: InstanceState): void {
+    this.dropouts.put(now);
     if (now.phase === 'staging' && now.preparation && now.preparation.fault === undefined) this.preparationCount++;
     for (const name of locksOf(now)) {
       const others = this.#locks.get(name);

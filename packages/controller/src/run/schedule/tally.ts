@@ -8,6 +8,7 @@ import {
   isDown,
   isLost,
   isMissing,
+  isToleratedFailure,
   isUnstaged,
   isUp,
   stopsService,
@@ -30,8 +31,11 @@ export const sharedRestartReasons = ({ planned, togetherOn }: Planned): readonly
 const failedInRun = (member: InstanceState): boolean =>
   isLost(member) && (member.outcome === 'failed' || wasTouched(member));
 
+const hasDroppedOut = (member: InstanceState): boolean =>
+  isToleratedFailure(member) || member.fault?.code === 'host_failed';
+
 const blocksBarrier = (member: InstanceState): boolean =>
-  !member.gone && member.job?.background !== true && isMissing(member);
+  !member.gone && member.job?.background !== true && isMissing(member) && !hasDroppedOut(member);
 
 /** The categories in which a use's members are counted. */
 const COUNTED = {

@@ -16,6 +16,10 @@ export const leftAsItWas = ({ outcome, planned, catalog, applied }: InstanceStat
   outcome === 'unreachable' &&
   (planned?.outcome === 'ok' || (planned?.outcome === 'unreachable' && catalog !== null && catalog === applied));
 
+/** Whether the instance has failed in a use that lets the other hosts continue. */
+export const isToleratedFailure = ({ mayFail, outcome }: InstanceState): boolean =>
+  mayFail !== undefined && (outcome === 'failed' || outcome === 'unreachable');
+
 /** Whether the instance blocks its dependents, for now or for the rest of the run. */
 export const isMissing = (node: InstanceState): boolean => !isUp(node) && !leftAsItWas(node);
 

@@ -38,6 +38,7 @@ const asNode = (node: PreparedInstance, applied: Sha256 | null): RunEventOf<'gra
   maxUnavailable: node.maxUnavailable,
   together: node.together,
   ...(node.togetherOn && { togetherOn: [...node.togetherOn] }),
+  ...(node.mayFail && { mayFail: node.mayFail }),
   formed: node.formed,
   applied,
   gone: node.gone,

@@ -141,6 +141,10 @@ export const RUN_ERRORS = {
     hint: 'repair the members that are down, or accept an outage with --allow-downtime',
     manual: 'how-to/apply/when-something-fails#a-member-of-a-cluster-is-down',
   },
+  host_failed: {
+    meaning: 'The instance was skipped because its host had failed earlier in the run. The other hosts continued.',
+    hint: 'fix that failure, and run the command again',
+  },
   too_many_failed: {
     meaning: 'The instance was skipped because too many others had failed.',
     hint: 'fix the failed instances, and apply again',
