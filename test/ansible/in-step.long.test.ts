@@ -46,8 +46,6 @@ test.each(IN_STEP_CASES)(
     const args = ['apply', site, '-i', join(folder, 'hosts'), '--yes'];
     const { exitCode, stdout, stderr } = await hosts.fleet.cli(args, { timeoutMs: 300_000 });
     const found = { effects: await takeEffects(), succeeded: exitCode === 0, output: stdout + stderr };
-    if (process.env.SHOW)
-      (await import('node:fs')).appendFileSync(process.env.SHOW, `\n===== ${expected}\n${found.output}`);
     expect(found).toEqual({ effects: expected, succeeded: ansible.exitCode === 0, output: expect.any(String) });
     expect(found.output).not.toContain('token-of-h1');
   },

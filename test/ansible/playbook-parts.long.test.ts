@@ -1,0 +1,63 @@
+import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
+import { join } from 'node:path';
+import { importProject, judgeFindings } from '@rolecall/ansible/convert';
+import { evaluate } from '@rolecall/roles/testing';
+import { writeFiles } from '../../packages/ansible/src/testing/declared.ts';
+import { ensureAnsible } from './install.ts';
+import { resourcesIn } from './model.ts';
+
+const CACHE = join(import.meta.dirname, '../../.cache');
+let folder: string;
+
+beforeAll(() => void ensureAnsible(), 900_000);
+beforeEach(() => {
+  // Write inside the repository, so that the generated code can resolve its imports.
+  mkdirSync(CACHE, { recursive: true });
+  folder = mkdtempSync(join(CACHE, 'parts-'));
+});
+afterEach(() => rmSync(folder, { recursive: true }));
+
+function convert(play: string, files: Record<string, string> = {}, isDirect = true) {
+  writeFiles(folder, { hosts: 'a\nb\n[all:vars]\nansible_user=root\n', 'site.yml': `- {hosts: all, ${play}}`, ...files });
+  const [playbook, inventory, into] = [join(folder, 'site.yml'), join(folder, 'hosts'), join(folder, 'out')];
+  const direct = isDirect && { direct: { name: 'shop', args: [], fingerprint: () => 'x' } };
+  return importProject({ folder, playbook, inventory, into, withModules: true, ...direct }).findings;
+}
+
+const site = async () => (await import(join(folder, 'out/site.ts'))).default;
+
+const ON_A = `when: "inventory_hostname == 'a'"`;
+
+test('a play whose hosts all do the same is one use', async () => {
+  convert(`vars: {tls: true}, handlers: [{name: reload, command: reload}], tasks: [
+    {command: one, when: tls, notify: reload}, {command: two, loop: [1, 2], when: "ansible_os_family == 'Debian'"}]`);
+  expect(evaluate(await site())({ call: 'site' })).toMatchObject({ uses: [{ use: 'shop-tasks-on-all' }] });
+});
+
+test('a plan checks a task with the results of an earlier part', async () => {
+  convert('tasks: [{stat: {path: /a}, register: found}, {file: {path: /b, state: directory}, when: found.stat.exists}]');
+  const [start, task] = resourcesIn(await site())('a').slice(-2);
+  expect(start?.params.start).toMatchObject({ keepsFacts: true, earlier: [{ module: 'stat' }] });
+  expect(task?.params.task.check.needs).toEqual(['found']);
+});
+
+test.each([
+  ['any_errors_fatal: true, tasks: [{block: [command: a], rescue: [command: b]}]', 'send all hosts to `rescue`'],
+  ['tasks: [{block: [{command: a, run_once: true}], always: [command: b]}]', '`run_once` is inside a block'],
+  ['strategy: free, tasks: [{command: a, run_once: true}]', 'the strategy `linear`'],
+  ['tasks: [{command: a, register: r}, {command: b, run_once: "{{ r.changed }}"}]', 'only known during the run'],
+])('refuses %s', (play, reason) => {
+  expect(judgeFindings(convert(play), true).reasons).toMatchObject([{ what: expect.stringContaining(reason) }]);
+});
+
+test('warns if a loop of unknown length hides a task for some hosts', () => {
+  const findings = convert('tasks: [{include_tasks: own.yml, loop: "{{ ansible_interfaces }}"}]', {
+    'own.yml': `- {command: a, ${ON_A}}`,
+  });
+  expect(judgeFindings(findings, true).warnings).toMatchObject([{ what: expect.stringContaining('do not wait') }]);
+});
+
+test('an import reports that its hosts do not wait', () => {
+  const { differences } = convert(`tasks: [{command: a, ${ON_A}}, {command: b}]`, {}, false);
+  expect(differences).toContainEqual(expect.objectContaining({ what: expect.stringContaining('do not wait') }));
+});
