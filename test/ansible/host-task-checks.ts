@@ -125,7 +125,7 @@ export async function checkHostTasks(project: string): Promise<void> {
       expect.arrayContaining(['b.conf.j2', 'ann.pub', 'host-filters', 'tree/.hidden', 'contents/a/b/c.txt']),
     );
     expect(() => apply({ rolecall_confirmed: [] })).toThrow("add 'is-the-backup-done' to");
-    expect(() => apply({ snippet_path: 'elsewhere' })).toThrow('elsewhere was not imported');
+    expect(() => apply({ snippet_path: 'elsewhere' })).toThrow('elsewhere, but that path was not known in advance');
     await expect(apply({ release: 2, status: 1 })).rejects.toThrow(
       /^Fail on request failed; `no_log` hides the reason$/,
     );

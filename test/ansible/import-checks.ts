@@ -143,7 +143,7 @@ function checkDisagreement(project: string): void {
   }));
   expect(convertProject({ ...loaded, plays }, options).findings.left.map(({ what }) => what)).toEqual([
     expect.stringContaining('Ansible reads another key here'),
-    'Ansible gives "one" `become_user: "db"`, but the import would give it "app"',
+    'Ansible gives "one" `become_user: "db"`, but Rolecall would give it "app"',
   ]);
 }
 

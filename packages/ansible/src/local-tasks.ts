@@ -22,7 +22,7 @@ const MISSING = 'atime checksum ctime executable gid gr_name mode mtime pw_name 
 
 function entryOf(path: string, kind: string): Dict {
   const refuse = (name: string) => () => {
-    throw new JinjaError('unsupported', `the site does not record the ${name} of ${path}`);
+    throw new JinjaError('unsupported', `a plan does not know the ${name} of ${path}`);
   };
   const entry = { path, isdir: kind === 'directory', isreg: kind === 'file', islnk: false };
   return Object.defineProperties(entry, Object.fromEntries(MISSING.map((name) => [name, { get: refuse(name) }])));
@@ -40,7 +40,7 @@ function find(args: Dict, project: Project): Dict {
     patterns.some((pattern) => (isRegex ? expressionOf(`^(?:${pattern})`, '') : globPattern(pattern)).test(name));
   const [patterns = [], excludes = []] = [list(args, 'patterns', 'pattern'), list(args, 'excludes', 'exclude')];
   const type = text(args, 'file_type') ?? 'file';
-  if (type === 'link') throw new JinjaError('unsupported', 'the site does not record links');
+  if (type === 'link') throw new JinjaError('unsupported', 'a plan does not know about links');
   const walk = (directory: string): readonly Dict[] =>
     project.list(directory).flatMap((name) => {
       const path = posix.join(directory, name);

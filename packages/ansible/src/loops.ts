@@ -8,7 +8,10 @@ import type { RoleAssets } from './role-assets.ts';
 import { sequence } from './sequence.ts';
 import { parseLiteral } from './templated-types.ts';
 
-type Files = Pick<RoleAssets, 'files' | 'variables' | 'project'>;
+type Files = Pick<RoleAssets, 'files' | 'variables' | 'project'> & {
+  /** Where `with_first_found` looks beside the playbook. Default: `files`. */
+  readonly folder?: string | undefined;
+};
 
 export const NO_FILES: Files = { files: () => [], variables: {} };
 
@@ -43,8 +46,9 @@ const withinRole = (path: string): string =>
     .replace(/^(\.\.\/)+/, '')
     .replace(/^(\/roles\/[^/]+\/)?((templates|files|tasks|vars)\/)?/, '');
 
-/** Returns the first of several files that exists in the role. */
-function firstFound(over: unknown, { files, variables, project }: Files, isLegacy: boolean): readonly unknown[] {
+/** Returns the first of several files that exists in the role, or beside the playbook. */
+function firstFound(over: unknown, assets: Files, isLegacy: boolean): readonly unknown[] {
+  const { files, variables, project, folder: subfolder = 'files' } = assets;
   const options = isDict(over) ? over : isList(over) && isDict(over[0]) ? over[0] : undefined;
   const names = (options === undefined ? flattenOnce(over) : itemsOf(options.files ?? [])).map(textOf);
   const all = ['templates', 'files', 'tasks'].flatMap(files).map((name) => name.replace(/^[^/]*\//, ''));
@@ -62,6 +66,10 @@ function firstFound(over: unknown, { files, variables, project }: Files, isLegac
       Object.hasOwn(variables, name)
     )
       return [name];
+    const isSearched = !/^[/~]/.test(path) && (folders.length === 0 || !names.includes(path));
+    const places = (isSearched && project?.placesOf(subfolder, path)) || [];
+    const found = places.find((place) => project?.knows(place) && project.kindOf(place) === 'file');
+    if (found !== undefined) return [posix.normalize(found)];
   }
   if (options?.skip === true) return [];
   throw new JinjaError('value', `none of these files exist: ${names.join(', ')}`);

@@ -49,7 +49,10 @@ export function diskOf({ known, listed = [], variables = {}, names, text }: Proj
     variables: (name) => variables[name],
     text(name) {
       if (text !== undefined && copied().includes(name)) return readStored(name, stored(), text);
-      throw new JinjaError('unsupported', `${name} was not copied by the import: add it to the site's project/`);
+      throw new JinjaError(
+        'unsupported',
+        `the task reads ${name}, but its path was not known in advance: add it to the site's project/`,
+      );
     },
   };
 }
@@ -90,7 +93,10 @@ export class Project {
     if (name === undefined)
       throw new JinjaError('unsupported', `${path} is on the machine that ran Ansible, and not a file of the project`);
     if (this.#disk.isKnown(name)) return name;
-    throw new JinjaError('unsupported', `${name} was not imported: copy it to project/, and add it to project.ts`);
+    throw new JinjaError(
+      'unsupported',
+      `the task looks for ${name}, but that path was not known in advance: copy it to project/, and add it to project.ts`,
+    );
   }
 
   /** Returns true if the site can tell whether the path exists. */

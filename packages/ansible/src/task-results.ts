@@ -28,8 +28,10 @@ export class TaskResults {
     this.#set(name, { results, changed: registered.member('changed') });
   }
 
-  skip(names: readonly string[]): void {
-    for (const name of names) this.#set(name, new Literal(SKIPPED));
+  /** @param iterations the variables for each item of a loop */
+  skip(names: readonly string[], iterations?: readonly Dict[]): void {
+    const results = iterations?.map((values) => ({ ...SKIPPED, ...values }));
+    for (const name of names) this.#set(name, new Literal({ ...SKIPPED, ...(results && { results }) }));
   }
 
   /** Runs one task with its conditions and loop, and registers the result of the whole. */

@@ -8,6 +8,7 @@ import { type Item, idOf, isNamed, type Place } from './items.ts';
 import type { Engine } from './jinja/engine.ts';
 import { JinjaError } from './jinja/error.ts';
 import { namesInCondition } from './jinja/names.ts';
+import type { Expression } from './jinja/nodes.ts';
 import { readExpression } from './jinja/read-template.ts';
 import { isDict } from './jinja/values.ts';
 import { inherit, type Keywords } from './keywords.ts';
@@ -137,8 +138,9 @@ export class TaskRunner {
     for (const topic of data.topics) this.#options.notify(topic, [idOf(relay)]);
   }
 
-  evaluate(condition: string): Judged {
-    return evaluateCondition(readExpression(condition), this.#options.variables, this.#options.engine);
+  evaluate(condition: string | Expression): Judged {
+    const node = typeof condition === 'string' ? readExpression(condition) : condition;
+    return evaluateCondition(node, this.#options.variables, this.#options.engine);
   }
 
   withGuard(judged: Judged, then: () => void): void {

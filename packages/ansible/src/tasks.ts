@@ -153,9 +153,10 @@ export class Tasks {
     this.#variables.add(values(), source);
   }
 
-  /** Returns the items of a `with_*` loop, such as `with_dict`. */
-  items(keyword: string, over: unknown): readonly unknown[] {
-    return this.#runner.at(placeOf(this.items), () => itemsFor(keyword, over, this.#role, this.#scopes === undefined));
+  /** Returns the items of a `with_*` loop, such as `with_dict`. `folder` replaces `files` beside the playbook. */
+  items(keyword: string, over: unknown, folder?: string): readonly unknown[] {
+    const files = { ...this.#role, folder };
+    return this.#runner.at(placeOf(this.items), () => itemsFor(keyword, over, files, this.#scopes === undefined));
   }
 
   /** Runs a task file whose name depends on variables. */

@@ -2,7 +2,7 @@ import { isDeepStrictEqual } from 'node:util';
 import type { Dict } from '../jinja/values.ts';
 import { isNo, isYes, tagsOf } from './keywords.ts';
 import type { CompiledTask, LoadedPlay } from './load-project.ts';
-import { isForOtherSystems, isNamedForOtherSystem } from './other-systems.ts';
+import { isForOtherSystems } from './other-systems.ts';
 import { plainName } from './read-task.ts';
 import { parsedConditions, type TaskNode } from './task-graph.ts';
 
@@ -43,15 +43,15 @@ function ourTasks(
   return [{ node, summary: summaryOf(node.entry.name, node.task?.module ?? '', keywords) }];
 }
 
-const isForTargets = ({ keywords, imports }: CompiledTask): boolean =>
-  !parsedConditions(keywords.when).some(({ node }) => isForOtherSystems(node)) && !imports.some(isNamedForOtherSystem);
+const isForTargets = ({ keywords }: CompiledTask): boolean =>
+  !parsedConditions(keywords.when).some(({ node }) => isForOtherSystems(node));
 
 function difference(ours: Dict | undefined, theirs: Dict | undefined): string {
   const title = (task: Dict | undefined) => (task === undefined ? 'nothing' : `"${task.name || task.module}"`);
   if (ours === undefined || theirs === undefined || ours.name !== theirs.name || ours.module !== theirs.module)
-    return `Ansible runs ${title(theirs)} where the import would run ${title(ours)}`;
+    return `Ansible runs ${title(theirs)} where Rolecall would run ${title(ours)}`;
   const keyword = Object.keys(ours).find((name) => !isDeepStrictEqual(ours[name], theirs[name])) ?? '';
-  return `Ansible gives ${title(ours)} \`${keyword}: ${JSON.stringify(theirs[keyword])}\`, but the import would give it ${JSON.stringify(ours[keyword])}`;
+  return `Ansible gives ${title(ours)} \`${keyword}: ${JSON.stringify(theirs[keyword])}\`, but Rolecall would give it ${JSON.stringify(ours[keyword])}`;
 }
 
 /**

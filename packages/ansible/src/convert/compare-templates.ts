@@ -11,10 +11,12 @@ import { type Dict, Float, isDict, isList } from '../jinja/values.ts';
 import { includedTemplate, LOOKUP_NAMES, lookups } from '../lookups.ts';
 import type { LookupCall } from '../outside-lookups.ts';
 import { Variables } from '../variables.ts';
-import { isNamedForOtherSystem } from './other-systems.ts';
+import { filesNamedBy } from './included-files.ts';
 import { runScript } from './own-modules.ts';
+import { readTask } from './read-task.ts';
 import { VaultText } from './read-yaml.ts';
 import { filesBelow, type RoleFolder } from './role-folder.ts';
+import { entriesOf } from './usage.ts';
 
 const RENDER = join(import.meta.dirname, 'render-templates.py');
 /** Comparing more hosts rarely finds anything, because most differ only by name. */
@@ -54,9 +56,8 @@ function withoutSecrets(value: unknown): unknown {
 }
 
 /** Returns a role's variables for a host, limited to those defined in files. */
-function variablesOf(role: RoleFolder, host: string, hostVariables: Dict): Dict {
-  const forSystem = Object.entries(role.variables).filter(([file]) => !isNamedForOtherSystem(file));
-  const vars = Object.assign({}, role.vars, ...forSystem.map(([, values]) => values));
+function variablesOf(role: RoleFolder, files: readonly string[], host: string, hostVariables: Dict): Dict {
+  const vars = Object.assign({}, role.vars, ...files.map((file) => role.variables[file]));
   // Many roles default `name` to `__name`, which is defined in an OS-specific file.
   const osDefaults = Object.entries(vars).filter(([name]) => name.startsWith('__'));
   const all = {
@@ -138,9 +139,12 @@ export function compareTemplates(
 ): ComparedTemplates {
   const folder = join(role.folder, 'templates');
   const names = filesBelow(folder).filter((name) => isText(join(folder, name)));
+  const files = entriesOf(role)
+    .filter((entry) => readTask(entry)?.module === 'include_vars')
+    .flatMap((entry) => filesNamedBy(entry, Object.keys(role.variables)));
   const given = Object.entries(hosts).slice(0, MAX_HOSTS);
   const variables = (given.length === 0 ? [['host-1', {}] as const] : given).map(([host, hostVariables]) =>
-    variablesOf(role, host, hostVariables),
+    variablesOf(role, files, host, hostVariables),
   );
   const rendered = names.length === 0 ? [] : renderWithAnsible(folder, names, variables);
   const differing = new Map<string, string>();

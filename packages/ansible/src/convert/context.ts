@@ -94,8 +94,8 @@ export interface Context {
   readonly sourceError: (module: string, source: string) => string | undefined;
   /** Returns the name of the function generated for an included task file, or undefined if the file doesn't exist. */
   readonly functionOf: (file: string, from: string) => string | undefined;
-  /** Returns the task files that a templated file name could resolve to, by name. */
-  readonly choices: (written: string, from: string) => Readonly<Record<string, string>>;
+  /** Returns the task files that a templated file name could resolve to, by name, or undefined if none exists. */
+  readonly choices: (written: string, from: string) => Readonly<Record<string, string>> | undefined;
   /** Returns the identifier under which a role is imported, or undefined if it isn't part of this conversion. */
   readonly roleOf: (name: string) => string | undefined;
   /** Returns the function for one of this role's own task files, if `role` names this role. */

@@ -5,6 +5,7 @@ import { isNo } from './keywords.ts';
 import { librarySource } from './library-modules.ts';
 import { controlOf, loopKeyword } from './loop.ts';
 import {
+  decidesChange,
   isCommand,
   isReadOnlyCommand,
   NO_OP_MODULES,
@@ -129,6 +130,7 @@ export class HostTaskReasons {
       return 'its block has `rescue` or `always`';
     if (/^(script|getent|reboot|synchronize)$/.test(module)) return `no resource does what ${module} does`;
     if (librarySource(node)?.includes('module_utils') === false) return 'its module has no check mode';
+    if (READ_ONLY_MODULES.test(module) && librarySource(node) !== undefined) return 'its module may change the host';
     if (isOn(node, 'no_log') && !SHOWS_NO_VALUES.test(module) && !isIdle) return '`no_log` must hide its values';
     // A `command` resource rejects that, because the host's other users can see it, as they could under Ansible.
     if (isCommand(module) && this.#flow.hasSecret([task.given, entry[loopKeyword(entry) ?? '']]))
@@ -150,6 +152,8 @@ export class HostTaskReasons {
     if (isTriggered && !canBeTriggered && !isIdle) return 'it runs in response to a change';
     const outcome = outcomeReason(task) ?? notifyReason(node, task);
     if (outcome !== undefined) return `it has ${outcome.replace(/:.*/, '')}`;
+    // `raw` often installs the Python that host tasks need.
+    if (decidesChange(task) && module !== 'raw') return 'it has `changed_when`';
     const parameter = /^(copy|template)$/.test(module) ? unsupportedParameter(module, task.given) : undefined;
     if (parameter !== undefined && /^`(mode: |validate|force)/.test(parameter)) return `it has ${parameter}`;
     return isIdle && entry.register === undefined ? undefined : this.#resultReason(node);

@@ -4,9 +4,9 @@ import type { Code } from './code.ts';
 import { conditionCode } from './condition-code.ts';
 import type { Context, Place } from './context.ts';
 import { dataCode, key, literal, valueCode } from './expression.ts';
+import { entryPointOf } from './included-files.ts';
 import { isYes } from './keywords.ts';
 import { conditionsOf } from './names.ts';
-import { isNamedForOtherSystem } from './other-systems.ts';
 import { CONFIRMED, promptOf } from './prompts.ts';
 import type { Entry } from './read-task.ts';
 
@@ -22,22 +22,17 @@ const included: Write = (params, code, { name, locals }, { functionOf, choices }
   if (file === '') return 'no file specified';
   if (/\s\w+=/.test(file.replace(/\{\{.*?\}\}/g, ''))) return 'variables after the file name';
   if (/\{\{/.test(file)) {
-    const all = Object.entries(choices(file, name)).map(
-      ([fileName, functionName]) => `${literal(fileName)}: ${functionName}`,
-    );
-    if (all.length === 0) return `no files match ${file}`;
+    const found = choices(file, name);
+    if (found === undefined) return `no files match ${file}`;
+    const all = Object.entries(found).map(([fileName, functionName]) => `${literal(fileName)}: ${functionName}`);
     code.line(`t.include_tasks({ ${all.join(', ')} }, ${valueCode(file, locals)});`);
     return undefined;
   }
   const functionName = functionOf(file, name);
-  if (functionName === undefined && !isNamedForOtherSystem(file)) return `file ${file} not found`;
-  // The files for other systems are not converted, so a plan fails if it reaches one.
-  code.line(functionName === undefined ? `t.include_tasks({}, ${literal(file)});` : `${functionName}(t, vars);`);
+  if (functionName === undefined) return `file ${file} not found`;
+  code.line(`${functionName}(t, vars);`);
   return undefined;
 };
-
-/** Returns the name of a task file without its extension, as `tasks_from` may give it either way. */
-export const entryPointOf = (file: unknown): string => String(file).replace(/\.ya?ml$/, '');
 
 const includedRole =
   (isStatic: boolean): Write =>
@@ -55,7 +50,7 @@ const includedRole =
       return undefined;
     }
     const role = context.roleOf(name);
-    if (role === undefined) return `role ${name} is not part of this import`;
+    if (role === undefined) return `role ${name} was not found`;
     const options = {
       ...(from === undefined || entryPointOf(from) === 'main' ? {} : { tasks_from: entryPointOf(from) }),
       ...(isYes(isPublic) && !isStatic ? { public: true } : {}),

@@ -5,20 +5,19 @@ import { JinjaError } from '../jinja/error.ts';
 import { ansibleEngine } from '../jinja/index.ts';
 import { inTexts, lookupsIn, namesIn, namesInTexts } from '../jinja/names.ts';
 import { templateOf } from '../jinja/parse-cache.ts';
-import { type Dict, isDict, itemsOf, textOf } from '../jinja/values.ts';
+import { type Dict, isDict, textOf } from '../jinja/values.ts';
 import { runLocalTask } from '../local-tasks.ts';
 import { lookups } from '../lookups.ts';
-import { itemsFor } from '../loops.ts';
 import { PLAYBOOK, Project } from '../project.ts';
 import type { RoleAssets } from '../role-assets.ts';
 import { projectSource, readRoleFile } from '../sources.ts';
 import { Literal, Variables } from '../variables.ts';
 import { inheritedFrom } from './keywords.ts';
 import type { LookupRecorder } from './lookup-recorder.ts';
-import { loopKeyword } from './loop.ts';
 import { ProjectCopy } from './project-copy.ts';
 import type { Entry } from './read-task.ts';
 import { filesBelow, PLAYBOOK_DIR } from './role-folder.ts';
+import { addScope, attempt, forEachIteration } from './scopes.ts';
 import { tryFill } from './subjects.ts';
 import { syncObstacle } from './sync-archives.ts';
 import { ancestorsOf, conditionsIn, descendantsOf, inTemplatesOf, type Source, type TaskNode } from './task-graph.ts';
@@ -27,6 +26,8 @@ import { taskData } from './write-host-task.ts';
 
 const READS_FILES =
   /\b(lookup|query|q)\(\s*\\?['"][\w.]*(file|template|first_found|password|env|dig)|"with_(fileglob|first_found)"/;
+/** Per host. Includes that may include each other can be nested in very many ways. */
+const MAX_REPEATED_VISITS = 10_000;
 const SOURCE_FOLDERS: Readonly<Record<string, string>> = { template: 'templates', copy: 'files' };
 
 /** A play, with the variables that its files define for each host. */
@@ -38,19 +39,10 @@ interface Play {
 
 type Assets = Pick<RoleAssets, 'file' | 'files' | 'variables'> & { readonly project: Project };
 
-function attempt(work: () => void): string | undefined {
-  try {
-    work();
-    return undefined;
-  } catch (error) {
-    if (error instanceof JinjaError) return error.message;
-    throw error;
-  }
-}
-
 /**
  * Finds the files of the project that plays read on the machine that runs Ansible. It evaluates the tasks with the
- * project's variables, and ignores conditions. If it misses a file, the plan fails and names it.
+ * project's variables and for each item of the enclosing loops, and ignores conditions.
+ * If it misses a file, the plan fails and names it.
  */
 export class LocalReads {
   readonly lookups: LookupRecorder;
@@ -105,6 +97,8 @@ export class LocalReads {
       (node) => node.task?.module === 'set_fact' || this.#mayRead(node),
     );
     if (!nodes.some((node) => this.#mayRead(node))) return;
+    const needed = new Map(nodes.map((node) => [node, true]));
+    for (const outer of nodes.flatMap((node) => [...ancestorsOf(node)])) needed.set(outer, needed.get(outer) ?? false);
     const project = new Project(this.copy, relative(this.#folder, directory) || '.');
     for (const own of values) {
       let role = this.#assetsOf(root.source, project);
@@ -113,16 +107,23 @@ export class LocalReads {
         lookups({ variables: () => variables, role: () => role, outside: (call) => this.lookups.record(call, root) }),
       );
       const variables: Variables = new Variables(engine);
-      variables.add({ ...own, playbook_dir: PLAYBOOK }, 'inventory');
-      for (const node of nodes) {
+      variables.add({ ...own, playbook_dir: PLAYBOOK, role_path: '/roles/role' }, 'inventory');
+      const seen = new Set<TaskNode>();
+      let repeats = 0;
+      const visit = (node: TaskNode, path: readonly TaskNode[]): void => {
+        if (!needed.has(node) || path.includes(node) || (seen.has(node) && repeats++ > MAX_REPEATED_VISITS)) return;
+        seen.add(node);
         role = this.#assetsOf(node.source, project);
-        const scoped = [node, ...ancestorsOf(node)]
-          .toReversed()
-          .map(({ entry }) => (isDict(entry.vars) ? entry.vars : {}));
-        const restore = variables.add(Object.assign({ role_path: '/roles/role' }, ...scoped.slice(1)), 'task vars');
-        this.#evaluate(node, variables, role, directory);
+        const restore = addScope(node, variables);
+        if (needed.get(node)) this.#evaluate(node, variables, role, directory);
+        const visitChildren = () => {
+          for (const child of node.children) visit(child, [...path, node]);
+        };
+        // Most tasks need no item, so they are also evaluated if the items are unknown.
+        if (!node.isLeaf && forEachIteration(node.entry, variables, role, visitChildren) === 0) visitChildren();
         restore();
-      }
+      };
+      visit(root, []);
     }
     const needsProject = (node: TaskNode) => this.isResolved(node.entry) || node.task?.isLocal || this.#looksUp(node);
     if (nodes.some(needsProject)) this.#directories.set(root, relative(this.#folder, directory) || '.');
@@ -183,19 +184,9 @@ export class LocalReads {
       if (why !== undefined) this.#reasons.set(entry, why);
       return;
     }
-    const keyword = loopKeyword(entry);
-    const forItem = (item: unknown): void => {
-      const name = String((entry.loop_control as Dict | undefined)?.loop_var ?? 'item');
-      const restore = variables.add(item === undefined ? {} : { [name]: new Literal(item) }, 'scoped built in');
+    forEachIteration(entry, variables, role, () => {
       attempt(() => this.#evaluateOnce(node, variables, role));
       if (task?.module === 'synchronize') this.#pack(node, variables, playbookDirectory);
-      restore();
-    };
-    attempt(() => {
-      const over = keyword && variables.fill(entry[keyword]);
-      const items =
-        keyword === undefined ? [undefined] : keyword === 'loop' ? itemsOf(over) : itemsFor(keyword, over, role);
-      for (const item of items) forItem(item);
     });
   }
 

@@ -3,7 +3,7 @@ import { isDict } from '../jinja/values.ts';
 import type { Extended } from '../loop-variables.ts';
 import { dataCode, type Locals, literal, valueCode } from './expression.ts';
 import { isNo } from './keywords.ts';
-import type { Entry } from './read-task.ts';
+import { type Entry, readTask } from './read-task.ts';
 import { isFreeIdentifier } from './role-names.ts';
 
 /** A task's loop. */
@@ -30,6 +30,12 @@ export function extendedOf(entry: Entry): Extended | undefined {
   return isNo(extended) ? undefined : !isNo(hasAll) || 'without allitems';
 }
 
+/** Returns the directory in which `with_first_found` looks for a task's files, unless it is `files`. */
+export const searchFolderOf = (entry: Entry): string | undefined =>
+  loopKeyword(entry) === 'with_first_found'
+    ? { template: 'templates', include_vars: 'vars' }[readTask(entry)?.module ?? '']
+    : undefined;
+
 /** Returns true if a task with a loop may notify other handlers for each item. */
 export const notifiesByItem = (entry: Entry): boolean =>
   loopKeyword(entry) !== undefined && namesInTexts(entry.notify).length > 0;
@@ -47,7 +53,8 @@ export function loopOf(entry: Entry, locals: Locals): Loop | undefined {
   const extended = extendedOf(entry);
   const index = typeof control.index_var === 'string' ? `, ${literal(control.index_var)}` : '';
   const options = extended === undefined ? index : `${index || ', undefined'}, ${dataCode(extended)}`;
-  const items = keyword === 'loop' ? over : `t.items(${literal(keyword)}, ${over})`;
+  const folder = searchFolderOf(entry);
+  const items = keyword === 'loop' ? over : `t.items(${literal(keyword)}, ${over}${folder ? `, '${folder}'` : ''})`;
   return {
     name,
     names: [name, 'ansible_loop', 'ansible_loop_var', ...(index === '' ? [] : [String(control.index_var)])],

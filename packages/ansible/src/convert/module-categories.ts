@@ -20,6 +20,12 @@ export const isCommand = (module: string): boolean => (COMMANDS as readonly stri
 export const isReadOnlyCommand = ({ module, keywords }: Task): boolean =>
   isCommand(module) && keywords.changed_when === false && typeof keywords.register === 'string';
 
+/** Returns true if a `command` resource would lose the task's `changed_when`. It counts as a change whenever it runs. */
+export function decidesChange({ module, given, keywords: { changed_when: changed } }: Task): boolean {
+  if (!isCommand(module) || (changed ?? false) === false) return false;
+  return changed !== true || (given.creates ?? given.removes) !== undefined;
+}
+
 /** Returns true if `until` only retries until the task succeeds, which doesn't change the desired state. */
 const isUntilSuccess = (until: unknown): boolean =>
   /^\w+\s+is\s+(not\s+failed|succeeded|success|successful)$|^\w+\.rc\s*==\s*0$|^\w+\s*\|\s*(success|succeeded)$|^not\s+\w+\s+is\s+failed$/.test(

@@ -4,19 +4,16 @@ import { JinjaError } from '../jinja/error.ts';
 import { evaluate } from '../jinja/evaluate.ts';
 import { ansibleEngine } from '../jinja/index.ts';
 import type { Expression } from '../jinja/nodes.ts';
+import { readExpression } from '../jinja/read-template.ts';
 import type { Names } from '../jinja/scope.ts';
 import { isTrue, OnHost, Undefined } from '../jinja/values.ts';
 import { targetFamilies } from './target-families.ts';
 
-/** Placeholder for any value that depends on more than the operating system. */
-class Unknown extends OnHost {
-  readonly label = 'it';
-  member(): unknown {
-    return this;
-  }
+/** Ends the evaluation of an expression that depends on more than the operating system. */
+function unknown(name: string): never {
+  throw new JinjaError('on_host', `${name} differs between hosts`);
 }
 
-const unknown = new Unknown();
 const engine = ansibleEngine();
 
 const factsOf = (id: string): Readonly<Record<string, unknown>> => ({
@@ -32,7 +29,7 @@ function namesOf(id: string): Names {
   return {
     get(name) {
       if (name === 'ansible_facts') return new Facts(facts);
-      return (name.startsWith('ansible_') ? facts[name.slice('ansible_'.length)] : undefined) ?? unknown;
+      return (name.startsWith('ansible_') ? facts[name.slice('ansible_'.length)] : undefined) ?? unknown(name);
     },
   };
 }
@@ -47,7 +44,7 @@ class Facts extends OnHost {
   }
 
   member(name: string): unknown {
-    return this.#facts[name] ?? unknown;
+    return this.#facts[name] ?? unknown(name);
   }
 }
 
@@ -91,12 +88,13 @@ export const isForOtherSystems = (condition: Expression): boolean =>
 export const isAlwaysTrueOnTargets = (condition: Expression): boolean =>
   targets().every((names) => evaluateStatically(condition, names) === true);
 
-const OTHER_SYSTEMS =
-  /(^|[/_.-])(redhat|rhel\d*|centos\d*|fedora|suse|opensuse|sles|arch|archlinux|freebsd|openbsd|netbsd|darwin|macos|macosx|osx|windows|win|alpine|amazon|amazonlinux|oracle(linux)?|rocky|alma(linux)?|smartos|solaris|aix|gentoo|void|el\d|yum|dnf|rpm)([/_.\d-]|$)/i;
-
-const FAMILY_NAMES = { debian: /debian|ubuntu/i, rhel: /redhat|rhel|centos|oracle|rocky|alma|el\d|yum|dnf|rpm/i };
-
-/** Returns true if a file is named after another operating system. */
-export const isNamedForOtherSystem = (file: string): boolean =>
-  (OTHER_SYSTEMS.test(file) || FAMILY_NAMES.debian.test(file)) &&
-  !targetFamilies().some((family) => FAMILY_NAMES[family].test(file));
+/** Returns the strings that an expression yields on those systems, or undefined if it depends on anything else. */
+export function textsOnTargets(code: string): readonly string[] | undefined {
+  try {
+    const values = targets().map((names) => evaluate(readExpression(code), names, engine));
+    return values.every((value) => typeof value === 'string') ? values : undefined;
+  } catch (error) {
+    if (error instanceof JinjaError) return undefined;
+    throw error;
+  }
+}

@@ -49,7 +49,7 @@ def pack(request):
             path = os.path.join(parent, member)
             status = os.stat(path, follow_symlinks=archive.dereference)
             if os.path.isfile(path) and not status.st_mode & 0o044:
-                raise OSError(f"only its owner may read {member}, but the site would store it in plain text")
+                raise OSError(f"only its owner may read {member}, but Rolecall would store it in plain text")
             if output.tell() + status.st_size > MAX_MEGABYTES * 2**20:
                 raise OSError(f"it is larger than {MAX_MEGABYTES} MB")
             if not (os.path.isfile(path) or os.path.isdir(path) or os.path.islink(path)):

@@ -57,9 +57,7 @@ export function parseWithAnsible(
       : isEmpty
         ? undefined
         : 1;
-    return line === undefined
-      ? []
-      : [{ path, line, what: 'Ansible reads another key here: quote it, and import again' }];
+    return line === undefined ? [] : [{ path, line, what: 'Ansible reads another key here: quote it' }];
   });
   return [...new Map(found.map((difference) => [difference.path, difference])).values()];
 }

@@ -42,7 +42,7 @@ export function problemsOf(
       .filter((name) => !Object.hasOwn(project.extra, name))
       .map((name) => ({
         at: lineOf('vars_prompt'),
-        why: `\`vars_prompt\` asks for ${name}: import with -e ${name}=VALUE. The value becomes a secret unless the prompt has \`private: false\``,
+        why: `\`vars_prompt\` asks for ${name}: pass -e ${name}=VALUE. The value becomes a secret unless the prompt has \`private: false\``,
       })),
     ...loaded.varsFiles.flatMap(({ names, error }) =>
       error === undefined ? [] : [{ at: lineOf('vars_files'), why: `\`vars_files\` ${names.join(', ')}: ${error}` }],

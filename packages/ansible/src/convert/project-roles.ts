@@ -1,12 +1,13 @@
 import { existsSync, realpathSync } from 'node:fs';
 import { basename, dirname, resolve } from 'node:path';
+import { entriesForTargets, entryPointOf, reachableFiles, type TaskFiles } from './included-files.ts';
 import type { LoadedProject } from './load-project.ts';
 import { withPlaybookTasks } from './playbook-files.ts';
 import type { ReadPlay } from './read-play.ts';
 import { readTask } from './read-task.ts';
 import { ownModulesIn, type RoleFolder, readRole } from './role-folder.ts';
 import { roleNameOf, uniqueName, variableOf } from './role-names.ts';
-import { entriesOf, isRoleInclude } from './usage.ts';
+import { isRoleInclude } from './usage.ts';
 import { dependenciesOf } from './write-role.ts';
 import { readRoleEntries } from './write-role-entries.ts';
 
@@ -20,11 +21,18 @@ export interface ProjectRole {
   readonly directory: string;
 }
 
-const includedBy = (folder: Pick<RoleFolder, 'tasks'>): readonly string[] =>
-  entriesOf(folder)
+/** A reference to a role, and to the task file that it starts with. */
+interface RoleUse {
+  readonly name: string;
+  readonly file?: unknown;
+}
+
+const includedBy = (folder: TaskFiles): readonly RoleUse[] =>
+  reachableFiles(folder)
+    .flatMap((path) => entriesForTargets(folder.tasks.get(path)?.value))
     .map(readTask)
     .filter(isRoleInclude)
-    .map(({ given }) => String(given.name ?? given.role));
+    .map(({ given }) => ({ name: String(given.name ?? given.role), file: given.tasks_from }));
 
 /** Finds and reads the roles of a project. */
 export class ProjectRoles {
@@ -56,7 +64,11 @@ export class ProjectRoles {
     if (known !== undefined) return known;
     const isTaken = (name: string) => this.all.some((other) => variableOf(other.name) === variableOf(name));
     const own = withPlaybookTasks(readRole(found, true), directory);
-    const folder = { ...own, ownModules: [...own.ownModules, ...ownModulesIn(directory)] };
+    const folder = {
+      ...own,
+      entryPoints: new Set<string>(),
+      ownModules: [...own.ownModules, ...ownModulesIn(directory)],
+    };
     const role = { name: uniqueName(roleNameOf(basename(ansibleName)), isTaken), ansibleName, folder, directory };
     this.#byDirectory.set(realpathSync(found), role);
     return role;
@@ -67,13 +79,20 @@ export class ProjectRoles {
     const known = this.#byPlay.get(play);
     if (known !== undefined) return known;
     const roles = new Set<ProjectRole>();
-    const add = (names: readonly string[], from?: ProjectRole): void => {
-      for (const role of names.flatMap((name) => this.find(name, play, from) ?? [])) roles.add(role);
+    const pending: ProjectRole[] = [];
+    const add = (uses: readonly RoleUse[], from?: ProjectRole): void => {
+      for (const { name, file = 'main' } of uses) {
+        const role = this.find(name, play, from);
+        if (role === undefined) continue;
+        // Another entry point may lead to further roles.
+        if (!roles.has(role) || !role.folder.entryPoints?.has(entryPointOf(file))) pending.push(role);
+        role.folder.entryPoints?.add(entryPointOf(file));
+        roles.add(role);
+      }
     };
-    add([...readRoleEntries(play.entry.roles, play.file, play.path).map(({ name }) => name), ...includedBy(play)]);
-    // Iterating a Set also visits entries that are added during the loop.
-    for (const role of roles)
-      add([...dependenciesOf(role.folder).map(({ name }) => name), ...includedBy(role.folder)], role);
+    add([...readRoleEntries(play.entry.roles, play.file, play.path), ...includedBy(play)]);
+    // Iterating an array also visits entries that are added during the loop.
+    for (const role of pending) add([...dependenciesOf(role.folder), ...includedBy(role.folder)], role);
     this.#byPlay.set(play, [...roles]);
     return [...roles];
   }

@@ -10,6 +10,8 @@ export interface RoleFolder {
   readonly folder: string;
   /** Task and handler files, by path relative to the role. */
   readonly tasks: ReadonlyMap<string, YamlFile>;
+  /** The task files that `tasks_from` selects anywhere in the project, without their extension. */
+  readonly entryPoints?: Set<string>;
   /** The directory that included files are looked up in. Default: `tasks`. */
   readonly includeDirectory?: string;
   /** The directory that holds `templates/` and `files/`. Default: `folder`. */

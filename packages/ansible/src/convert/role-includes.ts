@@ -44,7 +44,7 @@ export function overriddenDependencies(play: TaskNode): readonly string[] {
     for (const name of isRoleEntry(node) ? Object.keys(own).filter(isLost) : []) {
       const dependency = `the dependency on ${basename(node.source.folder)} (${node.at})`;
       found.add(
-        `Ansible overrides \`${name}\` of ${dependency} where a task includes or imports its role, but the site would not`,
+        `Ansible overrides \`${name}\` of ${dependency} where a task includes or imports its role, but Rolecall would not`,
       );
     }
     const keywords = { ...outer, ...own };

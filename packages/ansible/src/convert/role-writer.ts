@@ -3,8 +3,8 @@ import { join, posix } from 'node:path';
 import { Code, withoutComments } from './code.ts';
 import type { Context, Difference, Outcome, Usage } from './context.ts';
 import { type Locals, literal, writeData } from './expression.ts';
+import { reachableFiles } from './included-files.ts';
 import { mayResolveTo } from './names.ts';
-import { isNamedForOtherSystem } from './other-systems.ts';
 import { type Entry, readTask } from './read-task.ts';
 import { hasVault, type YamlFile } from './read-yaml.ts';
 import { emptyDirectoryIn, filesBelow, lacksPlaybookFile, type RoleFolder } from './role-folder.ts';
@@ -54,7 +54,7 @@ export class RoleWriter {
   constructor(role: RoleFolder, name: string, options: RoleOptions) {
     const { packingError = () => 'modules are not packed', roleNamed, usage = usageOf(entriesOf(role)) } = options;
     const { includeDirectory = 'tasks' } = role;
-    const paths = [...role.tasks.keys()].filter((path) => !isNamedForOtherSystem(path));
+    const [paths, reachable] = [[...role.tasks.keys()], reachableFiles(role)];
     const functionOf: Context['functionOf'] = (file, from) => {
       const found = [posix.join(posix.dirname(from), file), posix.join(includeDirectory, file), posix.normalize(file)]
         .flatMap((path) => [path, `${path}.yml`, `${path}.yaml`])
@@ -89,7 +89,9 @@ export class RoleWriter {
         const matching = named.filter(
           ([file]) => !/^(\.\.\/|main\.ya?ml$)|#/.test(file) && mayResolveTo(template, file),
         );
-        return Object.fromEntries(matching.map(([file, path]) => [file, this.#functionFor(path)]));
+        if (matching.length === 0) return undefined;
+        const possible = matching.filter(([, path]) => reachable.includes(path));
+        return Object.fromEntries(possible.map(([file, path]) => [file, this.#functionFor(path)]));
       },
       told: (outcome) => this.#outcomes.push(outcome),
       differs: (at, what, impact) => this.#differences.push({ at, what, impact }),
@@ -134,7 +136,7 @@ export class RoleWriter {
   assets(code: Code, steps: string): void {
     const [role, body] = [this.#role, withoutComments(steps)];
     const entries = entriesOf(role);
-    const variables = Object.entries(role.variables).filter(([file]) => !isNamedForOtherSystem(file));
+    const variables = Object.entries(role.variables);
     if (variables.length > 0)
       writeData(code, 'variables: ', Object.fromEntries(variables), ',', role.comments?.variables);
     for (const [file, values] of variables) this.reportVault(`vars/${file}`, values);
@@ -153,9 +155,7 @@ export class RoleWriter {
     if (/\brun_once: (?!false)|ansible_play_hosts\[0\]/.test(body)) code.line('runsOnce: true,');
     const isFirstFound = (entry: Entry) =>
       /include|import_tasks/.test(readTask(entry)?.module ?? '') && /first_found/.test(JSON.stringify(entry));
-    const taskFiles = [...role.tasks.keys()].filter(
-      (path) => path.startsWith('tasks/') && !isNamedForOtherSystem(path),
-    );
+    const taskFiles = [...role.tasks.keys()].filter((path) => path.startsWith('tasks/'));
     if (entries.some(isFirstFound)) writeData(code, 'taskFiles: ', taskFiles, ',');
   }
 
@@ -169,7 +169,7 @@ export class RoleWriter {
         at,
         name,
         is: 'left',
-        why: 'it is encrypted with ansible-vault: move it to group_vars, or import the playbook with its vault password',
+        why: 'it is encrypted with ansible-vault: move it to group_vars, or give the playbook its vault password',
       });
     }
   }
@@ -241,7 +241,7 @@ function sourceError(
   );
   if (files.length === 0 && !name.includes('{{')) return `${source} not found in ${folder}/`;
   const empty = module === 'copy' ? emptyDirectoryIn(join(role.assets ?? role.folder, folder, name)) : undefined;
-  if (empty !== undefined) return `a site cannot hold the empty directory ${empty}: create it with a \`file\` task`;
+  if (empty !== undefined) return `Rolecall cannot copy the empty directory ${empty}: create it with a \`file\` task`;
   const encrypted = files.find(
     (file) =>
       readFileSync(join(role.assets ?? role.folder, folder, file))

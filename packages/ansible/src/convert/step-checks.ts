@@ -5,10 +5,11 @@ import { isDict } from '../jinja/values.ts';
 import { LOOP_NAMES } from '../loops.ts';
 import type { Context } from './context.ts';
 import { runsAnywhere } from './delegations.ts';
+import { obstacleTo } from './direct/defer-task.ts';
 import { isTaskKeyword, type Level, type Verdict, verdictsOn } from './keywords.ts';
 import { LANGUAGE } from './language.ts';
 import { loopKeyword } from './loop.ts';
-import { canUseOriginalModule, noEquivalentReason, outcomeReason } from './module-categories.ts';
+import { canUseOriginalModule, decidesChange, noEquivalentReason, outcomeReason } from './module-categories.ts';
 import { conditionsOf } from './names.ts';
 import { patternErrorsIn } from './pattern-errors.ts';
 import { Procedures } from './procedures.ts';
@@ -16,6 +17,12 @@ import { type Entry, hasVariableArguments, type Task } from './read-task.ts';
 import { hasVault } from './read-yaml.ts';
 import type { Results } from './results.ts';
 import { hostTaskReason } from './write-host-task.ts';
+
+const CHANGED_WHEN_LOST: Verdict = {
+  is: 'differs',
+  why: '`changed_when` is lost: the command counts as a change whenever it runs',
+  impact: 'playbook_detail',
+};
 
 const errorsIn = (node: unknown): readonly string[] => [...argumentErrorsIn(node), ...patternErrorsIn(node)];
 
@@ -54,8 +61,7 @@ export class StepChecks {
   }
 
   verdicts({ entry, task, level }: Step): readonly Verdict[] {
-    const { surroundingsOf } = this.#context.usage;
-    const { delegations } = this.#context.usage;
+    const { surroundingsOf, delegations, plan, defer } = this.#context.usage;
     const isPlaced = runsAnywhere(task) || delegations?.idOf(entry) !== undefined;
     const obstacle = delegations?.reasonFor(entry);
     const keywords = Object.entries(entry)
@@ -65,15 +71,22 @@ export class StepChecks {
           !(isPlaced && name === 'delegate_to') && !(runsAnywhere(task) && /^(connection|local_action)$/.test(name)),
       );
     const apply = level === 'include' && isDict(task?.given.apply) ? task.given.apply : {};
-    return [
+    const verdicts: readonly Verdict[] = [
       ...(obstacle === undefined ? [] : [{ is: 'left', why: `\`delegate_to\`: ${obstacle}` } as const]),
       ...verdictsOn({ ...surroundingsOf(entry, level), entry: Object.fromEntries(keywords) }),
       ...verdictsOn(surroundingsOf(apply, 'import')),
-    ].toSorted((a, b) => Number(b.is === 'omitted') - Number(a.is === 'omitted'));
+      ...(task && decidesChange(task) && plan?.reasonFor(entry) === undefined ? [CHANGED_WHEN_LOST] : []),
+    ];
+    // A difference that would refuse the playbook only matters if a host runs the task, which the plan finds out.
+    const isDeferred = ({ is, impact }: Verdict) => is === 'differs' && impact === undefined && defer?.(entry);
+    return verdicts
+      .map((verdict): Verdict => (isDeferred(verdict) ? { ...verdict, is: 'left' } : verdict))
+      .toSorted((a, b) => Number(b.is === 'omitted') - Number(a.is === 'omitted'));
   }
 
   /** Returns the reason why a step can't be converted, apart from its keywords. */
   reason({ entry, task, level, at }: Step, scope: string): string | undefined {
+    if (obstacleTo(entry) !== undefined) return obstacleTo(entry);
     if (hasVault([entry.vars, entry.environment])) return 'values encrypted with ansible-vault are not supported';
     const keyword = loopKeyword(entry);
     if (keyword?.startsWith('with_') && !LOOP_NAMES.includes(keyword.slice('with_'.length)))

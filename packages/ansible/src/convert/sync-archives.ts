@@ -24,7 +24,7 @@ export function syncObstacle(node: TaskNode, variables: Variables): string | und
   if (connections.some((connection) => /\blocal\b/.test(String(connection))))
     return 'with a local connection, earlier tasks could change the source of synchronize after it is packed';
   return isOn(node, 'no_log')
-    ? 'synchronize has `no_log`, but the site would store its files in plain text'
+    ? 'synchronize has `no_log`, but Rolecall would store its files in plain text'
     : undefined;
 }
 

@@ -4,11 +4,11 @@ import { JinjaError } from '../jinja/error.ts';
 import { namesIn, namesInTexts } from '../jinja/names.ts';
 import { templateOf } from '../jinja/parse-cache.ts';
 import { type Dict, isDict, isList } from '../jinja/values.ts';
+import { entryPointOf, filesIncludedBy, INCLUDES_FILE } from './included-files.ts';
 import { isYes } from './keywords.ts';
-import { entryPointOf } from './language.ts';
 import { controlOf, loopKeyword } from './loop.ts';
 import { type Condition, conditionsOf, mayResolveTo } from './names.ts';
-import { isForOtherSystems, isNamedForOtherSystem } from './other-systems.ts';
+import { isForOtherSystems } from './other-systems.ts';
 import { type Entry, readTask, type Task } from './read-task.ts';
 import { filesBelow, PLAYBOOK_DIR, type RoleFolder } from './role-folder.ts';
 
@@ -22,6 +22,7 @@ export interface Source extends Pick<RoleFolder, 'folder' | 'tasks'>, Partial<Pi
   readonly roles: readonly {
     readonly name: string;
     readonly keywords: Entry;
+    readonly params: Entry;
     readonly at: string;
     readonly item: unknown;
   }[];
@@ -32,6 +33,8 @@ export interface TaskNode {
   readonly entry: Entry;
   /** Undefined for a block, a role entry or a play. */
   readonly task: Task | undefined;
+  /** The parameters of a role entry. */
+  readonly params?: Entry;
   readonly source: Source;
   readonly at: string;
   readonly conditions: readonly Condition[];
@@ -43,7 +46,6 @@ export interface TaskNode {
   readonly parents: TaskNode[];
 }
 
-const INCLUDES_FILE = /^(include|include_tasks|import_tasks)$/;
 const INCLUDES_ROLE = /^(include|import)_role$/;
 
 /** Returns no conditions if they are invalid. The conversion reports that. */
@@ -107,13 +109,14 @@ export class TaskGraph {
   }
 
   #roles(source: Source): readonly TaskNode[] {
-    return source.roles.map(({ name, keywords: entry, at, item }) => {
+    return source.roles.map(({ name, keywords: entry, params, at, item }) => {
       const known = this.#nodes.get(entry);
       if (known !== undefined) return known;
       const role = source.roleNamed(name);
       const node = this.#create({
         entry,
         task: undefined,
+        params,
         source: role ?? source,
         at,
         isHandler: false,
@@ -156,21 +159,7 @@ export class TaskGraph {
       const role = source.roleNamed(String(given.name ?? given.role));
       return role === undefined ? [] : this.#role(role, entryPointOf(given.tasks_from ?? 'main'));
     }
-    const name = String(given.file ?? given._raw_params)
-      .trim()
-      .replace(/^\{\{\s*(role_path\s*\}\}\/tasks|playbook_dir\s*\}\})\//, '');
-    const paths = [...source.tasks.keys()].filter(
-      (other) => !/^#/.test(other) && other !== path && !isNamedForOtherSystem(other),
-    );
-    const exact = [posix.join(posix.dirname(path), name), posix.join('tasks', name), posix.normalize(name)].find(
-      (other) => paths.includes(other),
-    );
-    const pattern = `{{ }}${entryPointOf(name.replace(/^(\.\.?\/)+/, ''))}`;
-    const isCandidate = (other: string) =>
-      !/^(tasks|handlers)\/main\./.test(other) && mayResolveTo(pattern, entryPointOf(other));
-    return (exact === undefined ? paths.filter(isCandidate) : [exact]).flatMap((other) =>
-      this.#file(source, other, isHandler),
-    );
+    return filesIncludedBy(entry, path, source).flatMap((other) => this.#file(source, other, isHandler));
   }
 }
 

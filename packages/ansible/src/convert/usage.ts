@@ -1,13 +1,11 @@
 import { namesInTexts } from '../jinja/names.ts';
 import { isDict, isList } from '../jinja/values.ts';
 import type { Usage } from './context.ts';
+import { entryPointOf, reachableFiles, type TaskFiles } from './included-files.ts';
 import { isNo, type Level, tagsOf } from './keywords.ts';
-import { entryPointOf } from './language.ts';
 import { loopKeyword } from './loop.ts';
 import { isReadOnlyCommand } from './module-categories.ts';
-import { isNamedForOtherSystem } from './other-systems.ts';
 import { type Entry, readTask, type Task } from './read-task.ts';
-import type { RoleFolder } from './role-folder.ts';
 
 /** Yields every task and block in a list, including those nested in blocks. */
 export function* entriesIn(items: unknown): Generator<Entry> {
@@ -18,9 +16,9 @@ export function* entriesIn(items: unknown): Generator<Entry> {
   }
 }
 
-/** Returns the tasks, blocks and handlers of a role, without the files for other systems. */
-export const entriesOf = ({ tasks }: Pick<RoleFolder, 'tasks'>): readonly Entry[] =>
-  [...tasks].filter(([path]) => !isNamedForOtherSystem(path)).flatMap(([, { value }]) => [...entriesIn(value)]);
+/** Returns the tasks, blocks and handlers of a role, without the files that the target systems cannot reach. */
+export const entriesOf = (role: TaskFiles): readonly Entry[] =>
+  reachableFiles(role).flatMap((path) => [...entriesIn(role.tasks.get(path)?.value)]);
 
 export const isRoleInclude = (task: Task | undefined): task is Task =>
   /^(include|import)_role$/.test(task?.module ?? '');

@@ -4,6 +4,7 @@ import { LOOKUP_NAMES } from '../lookups.ts';
 import { MISSING_FACT, MISSING_VARIABLE } from '../missing-variables.ts';
 import type { Difference } from './context.ts';
 import type { Impact } from './faithfulness.ts';
+import { reachableFiles } from './included-files.ts';
 import { readTask } from './read-task.ts';
 import { filesBelow, type RoleFolder } from './role-folder.ts';
 import { entriesOf } from './usage.ts';
@@ -147,7 +148,7 @@ export function specialVariablesOf(lines: readonly string[]) {
 
 /** Returns the files of a role for `specialVariablesIn`. */
 export const jinjaFilesOf = (role: RoleFolder): readonly string[] => [
-  ...role.tasks.keys(),
+  ...reachableFiles(role),
   ...['defaults', 'vars', 'meta', 'files'].flatMap((part) =>
     filesBelow(join(role.folder, part)).map((name) => `${part}/${name}`),
   ),

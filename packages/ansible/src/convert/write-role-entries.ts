@@ -81,7 +81,7 @@ function writeEntry(
   const conditions = conditionsOf(keywords.when);
   const verdicts = verdictsOn(context.usage.surroundingsOf(keywords, 'role'));
   const role = context.roleOf(name);
-  if (role === undefined) return `role ${name} is not part of this import`;
+  if (role === undefined) return `role ${name} was not found`;
   const left =
     verdicts.find(({ is }) => is === 'left')?.why ??
     (context.usage.plan

@@ -33,7 +33,7 @@ export function writeRole(role: RoleFolder, ansibleName: string, options: RoleOp
   const [main, mainHandlers] = [mainOf(role, 'tasks'), mainOf(role, 'handlers')];
   if (main === undefined) steps.line('tasks() {},');
   else writer.section(steps, 'tasks', ...main);
-  const entryPoints = [...(context.usage.entryPoints.get(ansibleName) ?? [])].flatMap((file) => {
+  const entryPoints = [...(role.entryPoints ?? context.usage.entryPoints.get(ansibleName) ?? [])].flatMap((file) => {
     const found = file === 'main' ? undefined : context.functionOf(file, 'tasks/main.yml');
     return found === undefined ? [] : [`${key(file)}: ${found}`];
   });

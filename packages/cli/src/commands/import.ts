@@ -11,7 +11,7 @@ import type { Define } from '../define.ts';
 import { pasteable } from '../hints/pasteable.ts';
 import { openClient } from '../open.ts';
 import { aliasOption } from '../options/aliases.ts';
-import { familiesIn, findingLines, siteHooks } from '../playbook/conversion.ts';
+import { familiesIn, siteFindingLines, siteHooks } from '../playbook/conversion.ts';
 import { table } from '../views/table.ts';
 import { warn } from '../warn.ts';
 
@@ -192,7 +192,7 @@ function importSummary(roles: ImportedProject['roles'], findings: Findings, writ
     end,
     failures.length === 0
       ? ''
-      : `A plan with made-up facts fails. Unless your hosts' facts avoid these errors, fix them first:\n${findingLines(failures)}`,
+      : `A plan with made-up facts fails. Unless your hosts' facts avoid these errors, fix them first:\n${siteFindingLines(failures)}`,
   ].join('');
 }
 

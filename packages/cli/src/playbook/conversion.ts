@@ -15,5 +15,21 @@ export const familiesIn = (names = 'debian'): readonly OsFamily[] => names.split
 /** Returns the module that lets a converted site import this installation's packages. */
 export const siteHooks = (): string => import.meta.resolve('@rolecall/compiler/test-hooks');
 
+export const siteFindingLines = (findings: readonly Finding[]): string =>
+  [
+    ...new Set(findings.map(({ role, at, what }) => `  ${printable(`${role} ${at}`.trim())}: ${printable(what)}\n`)),
+  ].join('');
+
+/** The last clause of a message, if it says how to edit an imported site. */
+const SITE_ADVICE =
+  /[:.] (?:add|compute|copy|for a|set|use|write) [^:]*(?:\b(?:filters|project|site)\.ts|\bproject\/|\bt\.onHost|TypeScript|`(?:backends|delegations)`|\bthe site\b).*$/i;
+
+/** Lists the reasons to refuse a playbook, without advice and locations that concern the generated code. */
 export const findingLines = (findings: readonly Finding[]): string =>
-  [...new Set(findings.map(({ role, at, what }) => `  ${printable(`${role} ${at}: ${what}`)}\n`))].join('');
+  siteFindingLines(
+    findings.map(({ role, at, what }) => ({
+      role,
+      at: /\.ts(:\d+)?$/.test(at) ? '' : at,
+      what: what.replace(SITE_ADVICE, ''),
+    })),
+  );

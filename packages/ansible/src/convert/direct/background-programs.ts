@@ -1,7 +1,8 @@
 import { isCommand } from '../module-categories.ts';
 import type { Task } from '../read-task.ts';
 import type { Finding } from '../report.ts';
-import { findingOn, type Playbook } from './edit-tasks.ts';
+import { refuseIfReached } from './defer-task.ts';
+import type { Playbook } from './edit-tasks.ts';
 
 function endsInBackground({ module, given }: Task): boolean {
   const script = String(given._raw_params ?? given.cmd ?? '');
@@ -12,4 +13,6 @@ function endsInBackground({ module, given }: Task): boolean {
 export const backgroundPrograms = ({ graph }: Playbook): readonly Finding[] =>
   graph.nodes
     .filter(({ task }) => task !== undefined && endsInBackground(task))
-    .map((node) => findingOn(node, 'it starts a program in the background, which would be stopped when the task ends'));
+    .flatMap((node) =>
+      refuseIfReached(node, 'it starts a program in the background, which would be stopped when the task ends'),
+    );

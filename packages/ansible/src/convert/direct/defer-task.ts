@@ -1,38 +1,65 @@
 import type { UnconvertedTask } from '../../direct/unconverted.ts';
-import type { Dict } from '../../jinja/values.ts';
-import { loopKeyword } from '../loop.ts';
+import { isDict } from '../../jinja/values.ts';
+import { controlOf, extendedOf, loopKeyword } from '../loop.ts';
 import type { ProjectTasks } from '../plan-host-tasks.ts';
 import type { Entry } from '../read-task.ts';
-import { ancestorsOf, descendantsOf } from '../task-graph.ts';
+import type { Finding } from '../report.ts';
+import { ancestorsOf, descendantsOf, type TaskNode } from '../task-graph.ts';
+import { findingOn } from './edit-tasks.ts';
+
+const hasJinja = (value: unknown): boolean => JSON.stringify(value ?? '').includes('{{');
+
+const mayNotRun = (node: TaskNode): boolean =>
+  node.isHandler ||
+  node.conditions.length > 0 ||
+  hasJinja(node.entry[loopKeyword(node.entry) ?? '']) ||
+  [...ancestorsOf(node)].some(
+    ({ conditions, entry, task }) => conditions.length > 0 || loopKeyword(entry) || hasJinja(task?.given),
+  );
+
+function loopOf(entry: Entry): UnconvertedTask['loop'] {
+  const [keyword, { loop_var = 'item', index_var }] = [loopKeyword(entry), controlOf(entry)];
+  if (keyword === undefined) return undefined;
+  const extended = extendedOf(entry);
+  const names = { variable: String(loop_var), ...(typeof index_var === 'string' && { index: index_var }) };
+  return { keyword, over: entry[keyword], ...names, ...(extended && { extended }) };
+}
+
+/** Returns the variables that the tasks of a block or import may give other values than it has. */
+const namesSetInside = (node: TaskNode): readonly unknown[] =>
+  [...descendantsOf(node)].flatMap(({ entry }) => [
+    ...Object.keys(isDict(entry.vars) ? entry.vars : {}),
+    ...(loopKeyword(entry) ? ['item', 'ansible_loop', ...Object.values(controlOf(entry))] : []),
+    entry.register,
+  ]);
 
 /** Describes an unconvertible task that the plan may find to be skipped. Returns undefined if it must be refused now. */
 export function deferTask(entry: Entry, { graph, plan }: ProjectTasks): Omit<UnconvertedTask, 'why'> | undefined {
   const node = graph.nodeOf(entry);
-  if (node === undefined) return undefined;
-  const { conditions, task, isHandler } = node;
-  const isInclude = /^include_(tasks|role)$/.test(task?.module ?? '');
-  // An import has effects even if it is skipped, and inner variables can change the condition of a block.
-  const inside = isInclude ? [] : [node, ...descendantsOf(node)];
-  if (
-    inside.some(
-      (each) => (!each.isLeaf && each.task) || (each !== node && (each.entry.vars ?? loopKeyword(each.entry))),
-    )
-  )
-    return undefined;
-  const mayNotBeReached = [...ancestorsOf(node)].some(
-    (outer) =>
-      outer.conditions.length > 0 || loopKeyword(outer.entry) || JSON.stringify(outer.task?.given ?? {}).includes('{{'),
-  );
-  if (conditions.length === 0 && !isHandler && !mayNotBeReached) return undefined;
-  const registers = plan.registeredInside(entry);
-  const hasLoop = loopKeyword(entry) !== undefined;
-  // A skipped loop has a result for each item, and a skipped result can change the condition of its block.
-  if (registers.some((name) => hasLoop || plan.flow.namesOf(entry).includes(name)))
-    return { when: [], loopVariables: [], registers };
-  const { loop_var = 'item', index_var = [] } = (entry.loop_control ?? {}) as Dict;
+  // No play is expected to reach it.
+  if (node === undefined) return { when: [], registers: [] };
+  const isInclude = /^include_(tasks|role)$/.test(node.task?.module ?? '');
+  // An imported role provides its variables and handlers even if it is skipped.
+  const importsRole = !isInclude && [node, ...descendantsOf(node)].some(({ task }) => task?.module === 'import_role');
+  if (importsRole || !mayNotRun(node)) return undefined;
+  // Ansible evaluates an inherited condition again for each task.
+  const mayChange = !isInclude && namesSetInside(node).some((name) => plan.flow.namesOf(entry).includes(String(name)));
+  const loop = loopOf(entry);
   return {
-    when: conditions.map(({ text }) => text),
-    loopVariables: hasLoop ? [loop_var, index_var].flat().map(String) : [],
-    registers,
+    when: mayChange ? [] : node.conditions.map(({ text }) => text),
+    ...(loop && { loop }),
+    registers: plan.registeredInside(entry),
   };
+}
+
+const obstacles = new WeakMap<Entry, string>();
+
+/** Returns the reason that `refuseIfReached` has left for the plan, if any. */
+export const obstacleTo = (entry: Entry): string | undefined => obstacles.get(entry);
+
+/** Refuses a task now if it always runs. Otherwise, the plan of a host that runs it fails. */
+export function refuseIfReached(node: TaskNode, why: string): readonly Finding[] {
+  if (!node.isLeaf || !mayNotRun(node)) return [findingOn(node, why)];
+  obstacles.set(node.entry, why);
+  return [];
 }

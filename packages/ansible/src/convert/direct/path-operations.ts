@@ -5,7 +5,8 @@ import type { Expression } from '../../jinja/nodes.ts';
 import { type Dict, isDict } from '../../jinja/values.ts';
 import type { Finding } from '../report.ts';
 import { conditionsIn, inTemplatesOf } from '../task-graph.ts';
-import { findingOn, type Playbook } from './edit-tasks.ts';
+import { refuseIfReached } from './defer-task.ts';
+import type { Playbook } from './edit-tasks.ts';
 
 /** These filters keep a placeholder whole, or drop it. */
 const HARMLESS = /^(basename|d|default|dict2items|flatten|list|mandatory|quote|string|ternary)$/;
@@ -46,6 +47,6 @@ export function pathOperations({ definitions, plan: { flow } }: Playbook): reado
     ].find((name) => paths.has(name) || name === item);
     return found === undefined
       ? []
-      : findingOn(node, `${found} holds a path in the project, which can only name a file to read`);
+      : refuseIfReached(node, `${found} holds a path in the project, which can only name a file to read`);
   });
 }
