@@ -46,7 +46,7 @@ test.each([true, false])('no file is left out because of its name (direct: %s)',
 - {include_tasks: "{{ lookup('first_found', params) }}", vars: {params: {files: ["setup-{{ ansible_os_family }}.yml"]}}}
 - {import_tasks: other.yml, when: ansible_os_family == 'Suse'}
 - {include_role: {name: epel}, when: ansible_os_family == 'RedHat'}
-- {${write('e', 'undefined')}, when: (nothing is defined) == false}`,
+- {${write('e', 'undefined')}, when: [(nothing is defined) == false, tool is string, tool is not none]}`,
       'roles/app/vars/amazon.yml': 'target: s3',
       'roles/app/vars/default.yml': 'target: disk',
       'roles/app/tasks/yum.yml': `- ${write('a', '{{ target }}')}`,
@@ -81,6 +81,7 @@ test('a task is only refused on a host that would run it', async () => {
     - {command: make, connection: local, loop: "{{ nothing | default([]) }}"}
     - {command: "true", register: ran}
     - {${local}, when: image is defined and ran.rc == 0}
+    - {${local}, with_items: [[1, 2]], register: ran, when: false}
     - {block: [{command: make, loop: [1], vars: {a: 1}}, import_tasks: more.yml], connection: local, when: false}
     - {command: make, become_flags: -i, when: flags is defined}
     - {shell: "serve &", when: server is defined}

@@ -2,7 +2,6 @@ import { placeOf } from '@rolecall/roles/declare';
 import { type Calls, type Command, type HostCalls, titleOf } from './calls.ts';
 import { conditionCalls } from './condition-calls.ts';
 import { assertSkipped } from './direct/unconverted.ts';
-import { readsRecorded } from './host-task/call-builder.ts';
 import type { Place } from './items.ts';
 import { JinjaError } from './jinja/error.ts';
 import { namesInCondition } from './jinja/names.ts';
@@ -51,10 +50,7 @@ function hostCalls({ runner, hostTasks, parts, variables, current }: PlayState):
     }),
     whenOnHost: located((at, conditions, then) => hostTasks.when(conditions, then, at)),
     unconverted: located((at, task) => {
-      const iterations = assertSkipped(task, { runner, variables, role: current.role });
-      hostTasks.skip(task.registers, at);
-      const planned = task.registers.filter((name) => !readsRecorded([name], variables));
-      if (iterations !== undefined) runner.results.skip(planned, iterations);
+      hostTasks.skip(task.registers, at, assertSkipped(task, { runner, variables, role: current.role }));
     }),
     endHost: located((at, options?: { readonly affectsOthers: boolean }) =>
       hostTasks.end(options?.affectsOthers === true, at),

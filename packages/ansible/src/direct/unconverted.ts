@@ -1,4 +1,5 @@
 import { readsRecorded } from '../host-task/call-builder.ts';
+import type { HostTask } from '../host-task/host-task.ts';
 import { JinjaError } from '../jinja/error.ts';
 import { namesIn } from '../jinja/names.ts';
 import type { Expression } from '../jinja/nodes.ts';
@@ -25,6 +26,13 @@ export interface UnconvertedTask {
   readonly when: readonly string[];
   readonly loop?: Loop | undefined;
   readonly registers: readonly string[];
+}
+
+/** The loop of a skipped task, whose result has an entry for each item. */
+export interface SkippedLoop {
+  readonly iterations: readonly Dict[];
+  /** The same loop, for the host. */
+  readonly task: Pick<HostTask, 'loop' | 'loop_with' | 'loop_var' | 'index_var' | 'extended'>;
 }
 
 interface State {
@@ -63,10 +71,10 @@ function iterationsOf({ keyword, over, variable, index, extended }: Loop, { vari
 }
 
 /**
- * Returns the results of the task's items, or undefined if Ansible would register none.
+ * Returns the task's loop if Ansible would register a result for each item.
  * @throws JinjaError unless the plan can tell that the host skips the task
  */
-export function assertSkipped(task: UnconvertedTask, state: State): readonly Dict[] | undefined {
+export function assertSkipped(task: UnconvertedTask, state: State): SkippedLoop | undefined {
   const [{ why, when, loop, registers }, { runner, variables }] = [task, state];
   const loopNames = loop && [loop.variable, loop.index, 'ansible_loop', 'ansible_loop_var'];
   const isSkipped = runner.isSkipped || isFalse(when, state, loopNames);
@@ -80,9 +88,9 @@ export function assertSkipped(task: UnconvertedTask, state: State): readonly Dic
     restore();
     return isItemSkipped;
   };
-  if (iterations === undefined || iterations instanceof JinjaError || !iterations.every(skips))
+  if (loop === undefined || iterations === undefined || iterations instanceof JinjaError || !iterations.every(skips))
     throw new JinjaError('unsupported', why);
-  // The host would store the result without its items.
-  if (readsRecorded(registers, variables)) throw new JinjaError('unsupported', why);
-  return iterations;
+  const { keyword, over, variable, index, extended } = loop;
+  const control = { loop_var: variable, ...(index && { index_var: index }), ...(extended && { extended }) };
+  return { iterations, task: { loop: over, ...(keyword !== 'loop' && { loop_with: keyword }), ...control } };
 }

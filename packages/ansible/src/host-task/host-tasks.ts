@@ -1,3 +1,4 @@
+import type { SkippedLoop } from '../direct/unconverted.ts';
 import type { Place } from '../items.ts';
 import { JinjaError } from '../jinja/error.ts';
 import { type Dict, itemsOf } from '../jinja/values.ts';
@@ -50,16 +51,16 @@ export class HostTasks {
   }
 
   /** Registers results as skipped. The host does so too if it may hold an earlier result, or may not get this far. */
-  skip(names: readonly string[], at: Place): void {
+  skip(names: readonly string[], at: Place, loop?: SkippedLoop): void {
     const [runner, variables, { role }] = [this.#runner, this.#variables, this.#current];
     const scope = { variables, role, conditions: [], environments: [], keywords: () => ({}) };
     const flags = { ...this.#recovery.flags, ...this.#includes, ...this.#ends };
     for (const register of runner.hasEnded ? [] : names) {
       const isOnHost = variables.raw(register, 'set_fact') instanceof Recorded || Object.keys(flags).length > 0;
       if (isOnHost) this.record([register]);
-      else runner.results.skip([register]);
+      else runner.results.skip([register], loop?.iterations);
       if (!isOnHost && !this.sharesFacts) continue;
-      const spec = { ...specOf({ module: 'set_fact', when: ['false'], register }, scope, {}), flags };
+      const spec = { ...specOf({ module: 'set_fact', when: ['false'], register, ...loop?.task }, scope, {}), flags };
       const data = { spec, packed: {}, changesNothing: true, topics: [], sets: [register], mayCheck: true };
       runner.addHostTask(`register ${register} as skipped`, data, runner.keywords({}, ['delegate_to']), at);
     }

@@ -3,6 +3,7 @@ import { type Host, ResourceError } from '@rolecall/roles/provider';
 import { JinjaError } from '../jinja/error.ts';
 import { type Dict, isDict, textOf } from '../jinja/values.ts';
 import type { Store } from './store.ts';
+import { runWithoutPython } from './without-python.ts';
 
 /** Stands for the path of a request's `file` in the module's arguments. run-task.py replaces it. */
 export const FILE_PLACEHOLDER = '\u{E002}file\u{E002}';
@@ -79,8 +80,12 @@ export async function runModule(
   const input = inputOf(request, JSON.parse(packed), store.pathOf('result'));
   await store.remove('result');
   const argv = ['python3', '-I', store.pathOf('launcher')];
-  const { stderr, timedOut, backgroundNotice } = await host.run({ argv, input, timeoutMs });
-  if (backgroundNotice !== undefined) warn(diagnostic('background_programs_stopped', backgroundNotice));
+  const { exitCode, stderr, timedOut, backgroundNotice } = await host.run({ argv, input, timeoutMs });
+  const notify = (notice: string) => warn(diagnostic('background_programs_stopped', notice));
+  const lacksPython = exitCode === 127 || exitCode === 203 || stderr.includes("need Python's standard library");
+  const plain = lacksPython ? await runWithoutPython(host, request, notify) : undefined;
+  if (plain !== undefined) return plain;
+  if (backgroundNotice !== undefined) notify(backgroundNotice);
   const output = (await store.read('result')) ?? stderr;
   await store.remove('result');
   const period = timeoutMs / 1000;
