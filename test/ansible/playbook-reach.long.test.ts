@@ -70,10 +70,10 @@ test.each([true, false])('no file is left out because of its name (direct: %s)',
 test('a task is only refused on a host that would run it', async () => {
   const local = 'command: make, delegate_to: localhost';
   const resources = await convert({
-    hosts: 'web\nimage image=a\nitems wanted=1\nflags flags=1\nserver server=1\n',
+    hosts: 'web\nimage image=a\nitems wanted=1\nflags flags=1\nserver server=1\nlocal local=1\n',
     'site.yml': `- hosts: all
   become: true
-  roles: [{role: build, when: image is defined}]
+  roles: [{role: build, when: image is defined}, {role: local, connection: local, when: local is defined}]
   tasks:
     - {include_tasks: roles/build/tasks/main.yml, when: image is defined}
     - {${local}, with_items: ["{{ image.name }}"], register: made, when: image is defined, changed_when: made.rc}
@@ -87,11 +87,13 @@ test('a task is only refused on a host that would run it', async () => {
     - {shell: "serve &", when: server is defined}
     - {command: "echo {{ made.skipped }} {{ each.results | map(attribute='item') | join('+') }}"}`,
     'roles/build/tasks/main.yml': `- {${local}, loop: [1], register: built}\n- {command: make, when: built is changed}`,
+    'roles/local/tasks/main.yml': '- command: make',
     'more.yml': '- command: make',
   });
   expect(JSON.stringify(resources('web'))).toMatch(/echo True 1\+2/);
   expect(() => resources('image')).toThrow('delegate_to');
   expect(() => resources('items')).toThrow('delegate_to');
+  expect(() => resources('local')).toThrow(/site.yml:3 for role local: `connection`/);
   expect(() => resources('flags')).toThrow('become_flags');
   expect(() => resources('server')).toThrow('background');
 });

@@ -185,7 +185,7 @@ export class RoleScopes<Play> {
 
   #enter(link: Link<Play>, work: () => void): void {
     const { included, entry } = link;
-    const { vars = {}, params = {}, tags: _, registers: __, ...keywords } = entry;
+    const { vars = {}, params = {}, tags: _, registers: __, unconverted, ...keywords } = entry;
     const exported = included.dependencies.map((dependency) => this.#exportsOf(dependency));
     const defaults = [...this.#dependenciesOf(included), ...this.#chain.map((parent) => parent.included), included];
     const restores = [
@@ -201,8 +201,12 @@ export class RoleScopes<Play> {
         'scoped built in',
       ),
     ];
+    const checked = (): void => {
+      if (unconverted !== undefined && !this.#runner.isSkipped) throw new JinjaError('unsupported', unconverted);
+      work();
+    };
     try {
-      this.#switchTo(included.role, [...this.#chain, link], () => this.#runner.withKeywords(keywords, work));
+      this.#switchTo(included.role, [...this.#chain, link], () => this.#runner.withKeywords(keywords, checked));
     } finally {
       for (const restore of restores) restore();
     }

@@ -99,6 +99,9 @@ export function readTask(entry: Entry): Task | undefined {
   return { ...task, keywords: { ...task.keywords, changed_when: false }, isAssumedReadOnly: true };
 }
 
+/** The tasks that a direct run must refuse if a host reaches them, with the reason. */
+export const obstacles = new WeakMap<Entry, string>();
+
 const parsedActions = new WeakMap<Entry, { readonly name: string; readonly given: Entry }>();
 
 /** Makes `readTask` return the module and arguments that Ansible has parsed from an entry. */

@@ -5,7 +5,6 @@ import { isDict } from '../jinja/values.ts';
 import { LOOP_NAMES } from '../loops.ts';
 import type { Context } from './context.ts';
 import { runsAnywhere } from './delegations.ts';
-import { obstacleTo } from './direct/defer-task.ts';
 import { isTaskKeyword, type Level, type Verdict, verdictsOn } from './keywords.ts';
 import { LANGUAGE } from './language.ts';
 import { loopKeyword } from './loop.ts';
@@ -13,7 +12,7 @@ import { canUseOriginalModule, decidesChange, noEquivalentReason, outcomeReason 
 import { conditionsOf } from './names.ts';
 import { patternErrorsIn } from './pattern-errors.ts';
 import { Procedures } from './procedures.ts';
-import { type Entry, hasVariableArguments, type Task } from './read-task.ts';
+import { type Entry, hasVariableArguments, obstacles, type Task } from './read-task.ts';
 import { hasVault } from './read-yaml.ts';
 import type { Results } from './results.ts';
 import { hostTaskReason } from './write-host-task.ts';
@@ -86,7 +85,7 @@ export class StepChecks {
 
   /** Returns the reason why a step can't be converted, apart from its keywords. */
   reason({ entry, task, level, at }: Step, scope: string): string | undefined {
-    if (obstacleTo(entry) !== undefined) return obstacleTo(entry);
+    if (obstacles.has(entry)) return obstacles.get(entry);
     if (hasVault([entry.vars, entry.environment])) return 'values encrypted with ansible-vault are not supported';
     const keyword = loopKeyword(entry);
     if (keyword?.startsWith('with_') && !LOOP_NAMES.includes(keyword.slice('with_'.length)))

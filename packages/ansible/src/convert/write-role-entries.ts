@@ -79,7 +79,10 @@ function writeEntry(
   context: Context,
 ): string | undefined {
   const conditions = conditionsOf(keywords.when);
-  const verdicts = verdictsOn(context.usage.surroundingsOf(keywords, 'role'));
+  const all = verdictsOn(context.usage.surroundingsOf(keywords, 'role'));
+  // In a direct run, the plan finds out whether a host runs the role.
+  const deferred = context.usage.defer && conditions.length > 0 ? all.filter(({ impact }) => impact === undefined) : [];
+  const verdicts = all.filter((verdict) => !deferred.includes(verdict));
   const role = context.roleOf(name);
   if (role === undefined) return `role ${name} was not found`;
   const left =
@@ -99,6 +102,7 @@ function writeEntry(
     when: isOmitted ? ['false'] : conditions.map(({ text }) => text),
     ...inheritedFrom(keywords),
     registers: isOmitted || conditions.length === 0 ? [] : (context.usage.plan?.registeredInside(item as Entry) ?? []),
+    ...(deferred[0] && { unconverted: `the entry at ${at} for role ${name}: ${deferred[0].why}` }),
     tags: tagsOf(keywords.tags),
     vars: context.entryVars(name, isDict(keywords.vars) ? keywords.vars : {}),
     params,

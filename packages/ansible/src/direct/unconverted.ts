@@ -1,5 +1,5 @@
 import { readsRecorded } from '../host-task/call-builder.ts';
-import type { HostTask } from '../host-task/host-task.ts';
+import type { SkippedLoop } from '../host-task/host-task.ts';
 import { JinjaError } from '../jinja/error.ts';
 import { namesIn } from '../jinja/names.ts';
 import type { Expression } from '../jinja/nodes.ts';
@@ -25,14 +25,9 @@ export interface UnconvertedTask {
   readonly why: string;
   readonly when: readonly string[];
   readonly loop?: Loop | undefined;
+  /** Conditions that read these variables prove nothing. Only earlier releases wrote it, in place of `loop`. */
+  readonly loopVariables?: readonly string[];
   readonly registers: readonly string[];
-}
-
-/** The loop of a skipped task, whose result has an entry for each item. */
-export interface SkippedLoop {
-  readonly iterations: readonly Dict[];
-  /** The same loop, for the host. */
-  readonly task: Pick<HostTask, 'loop' | 'loop_with' | 'loop_var' | 'index_var' | 'extended'>;
 }
 
 interface State {
@@ -76,7 +71,7 @@ function iterationsOf({ keyword, over, variable, index, extended }: Loop, { vari
  */
 export function assertSkipped(task: UnconvertedTask, state: State): SkippedLoop | undefined {
   const [{ why, when, loop, registers }, { runner, variables }] = [task, state];
-  const loopNames = loop && [loop.variable, loop.index, 'ansible_loop', 'ansible_loop_var'];
+  const loopNames = loop ? [loop.variable, loop.index, 'ansible_loop', 'ansible_loop_var'] : task.loopVariables;
   const isSkipped = runner.isSkipped || isFalse(when, state, loopNames);
   if (isSkipped && (loop === undefined || registers.length === 0 || runner.hasEnded)) return undefined;
   const iterations = loop && attempt(() => iterationsOf(loop, state));

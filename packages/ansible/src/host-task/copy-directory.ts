@@ -1,7 +1,7 @@
 import { posix } from 'node:path';
 import { type Dict, textOf } from '../jinja/values.ts';
 import { directoriesOf, setsDirectories } from '../modules/module-arguments.ts';
-import type { ModuleRequest } from './run-module.ts';
+import type { ModuleRequest } from './module-request.ts';
 import type { Call } from './spec.ts';
 
 /** Copies a directory as Ansible's action plugin does: with `copy` for each file, and then `file` for each directory. */

@@ -8,7 +8,8 @@ import { Literal, Variables } from '../variables.ts';
 import { ACTIONS, assertion, complete, messageOf } from './actions.ts';
 import { copyDirectory } from './copy-directory.ts';
 import { hostEngine } from './host-engine.ts';
-import { FILE_PLACEHOLDER, type ModuleRequest } from './run-module.ts';
+import type { ModuleRequest } from './module-request.ts';
+import { FILE_PLACEHOLDER } from './run-module.ts';
 import { type Call, decode, type TaskSpec } from './spec.ts';
 
 /** A task's access to its host. */

@@ -59,3 +59,10 @@ export interface RecoverableBlock {
   /** Runs whether or not a task has failed. */
   readonly always?: () => void;
 }
+
+/** The loop of a skipped task, whose result has an entry for each item. */
+export interface SkippedLoop {
+  readonly iterations: readonly Dict[];
+  /** The same loop, for the host. */
+  readonly task: Pick<HostTask, 'loop' | 'loop_with' | 'loop_var' | 'index_var' | 'extended'>;
+}

@@ -1,4 +1,3 @@
-import type { SkippedLoop } from '../direct/unconverted.ts';
 import type { Place } from '../items.ts';
 import { JinjaError } from '../jinja/error.ts';
 import { type Dict, itemsOf } from '../jinja/values.ts';
@@ -9,7 +8,7 @@ import { HostMember } from '../registered.ts';
 import type { Current } from '../role-assets.ts';
 import type { TaskRunner } from '../task-runner.ts';
 import type { Variables } from '../variables.ts';
-import type { HostTask, RecoverableBlock } from './host-task.ts';
+import type { HostTask, RecoverableBlock, SkippedLoop } from './host-task.ts';
 import type { TaskSpec } from './spec.ts';
 import { specOf } from './spec-builder.ts';
 

@@ -1,7 +1,8 @@
 import type { Host } from '@rolecall/roles/provider';
 import { type Dict, isDict } from '../jinja/values.ts';
 import { Execution } from './execution.ts';
-import { inputOf, type ModuleRequest, resultIn } from './run-module.ts';
+import type { ModuleRequest } from './module-request.ts';
+import { inputOf, resultIn } from './run-module.ts';
 import type { TaskSpec } from './spec.ts';
 
 /** The controller waits three minutes for a part of a plan. */

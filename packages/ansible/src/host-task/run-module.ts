@@ -2,30 +2,12 @@ import { type DiagnosticText, diagnostic } from '@rolecall/protocol/diagnostic';
 import { type Host, ResourceError } from '@rolecall/roles/provider';
 import { JinjaError } from '../jinja/error.ts';
 import { type Dict, isDict, textOf } from '../jinja/values.ts';
+import type { ModuleRequest } from './module-request.ts';
 import type { Store } from './store.ts';
 import { runWithoutPython } from './without-python.ts';
 
 /** Stands for the path of a request's `file` in the module's arguments. run-task.py replaces it. */
 export const FILE_PLACEHOLDER = '\u{E002}file\u{E002}';
-
-/** One run of a packed module. */
-export interface ModuleRequest {
-  readonly module: string;
-  readonly args: Dict;
-  readonly environment: Readonly<Record<string, string>>;
-  readonly user: string | undefined;
-  /** The content of a temporary file. */
-  readonly file: string | undefined;
-  readonly noLog: boolean;
-  readonly timeoutMs: number;
-  /** The task's module, if run-task.py must imitate its action plugin. */
-  readonly action?: string | undefined;
-  readonly interpreter?: string | undefined;
-  /** The user whose home is the working directory, even with `become`. */
-  readonly login?: string | undefined;
-  readonly checkMode?: boolean | undefined;
-  readonly diff?: boolean | undefined;
-}
 
 /** Parses the last line that is a JSON object, because libraries may print other output. */
 export function resultIn(output: string): Dict | undefined {

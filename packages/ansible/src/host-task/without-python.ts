@@ -1,7 +1,7 @@
 import type { Host } from '@rolecall/roles/provider';
 import { type Dict, isList, textOf } from '../jinja/values.ts';
 import { text, words } from '../modules/values.ts';
-import type { ModuleRequest } from './run-module.ts';
+import type { ModuleRequest } from './module-request.ts';
 
 const ARGUMENTS = /^(_raw_params|_uses_shell|argv|chdir|cmd|creates|executable|removes)$/;
 /** An absolute path that the module would not expand. */

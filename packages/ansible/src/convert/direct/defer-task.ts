@@ -2,7 +2,7 @@ import type { UnconvertedTask } from '../../direct/unconverted.ts';
 import { isDict } from '../../jinja/values.ts';
 import { controlOf, extendedOf, loopKeyword } from '../loop.ts';
 import type { ProjectTasks } from '../plan-host-tasks.ts';
-import type { Entry } from '../read-task.ts';
+import { type Entry, obstacles } from '../read-task.ts';
 import type { Finding } from '../report.ts';
 import { ancestorsOf, descendantsOf, type TaskNode } from '../task-graph.ts';
 import { findingOn } from './edit-tasks.ts';
@@ -51,11 +51,6 @@ export function deferTask(entry: Entry, { graph, plan }: ProjectTasks): Omit<Unc
     registers: plan.registeredInside(entry),
   };
 }
-
-const obstacles = new WeakMap<Entry, string>();
-
-/** Returns the reason that `refuseIfReached` has left for the plan, if any. */
-export const obstacleTo = (entry: Entry): string | undefined => obstacles.get(entry);
 
 /** Refuses a task now if it always runs. Otherwise, the plan of a host that runs it fails. */
 export function refuseIfReached(node: TaskNode, why: string): readonly Finding[] {
