@@ -56,8 +56,7 @@ function hostCalls({ runner, hostTasks, parts, variables, current, warn }: PlayS
     }),
     whenOnHost: located((at, conditions, then) => hostTasks.when(conditions, then, at)),
     unconverted: located((at, task) => {
-      assertSkipped(task, runner, variables);
-      hostTasks.skip(task.registers, at);
+      hostTasks.skip(task.registers, at, assertSkipped(task, { runner, variables, role: current.role }));
     }),
     endHost: located((at, options?: { readonly affectsOthers: boolean }) =>
       hostTasks.end(options?.affectsOthers === true, at),

@@ -2,29 +2,12 @@ import { type DiagnosticText, diagnostic } from '@rolecall/protocol/diagnostic';
 import { type Host, ResourceError } from '@rolecall/roles/provider';
 import { JinjaError } from '../jinja/error.ts';
 import { type Dict, isDict, textOf } from '../jinja/values.ts';
+import type { ModuleRequest } from './module-request.ts';
 import type { Store } from './store.ts';
+import { runWithoutPython } from './without-python.ts';
 
 /** Stands for the path of a request's `file` in the module's arguments. run-task.py replaces it. */
 export const FILE_PLACEHOLDER = '\u{E002}file\u{E002}';
-
-/** One run of a packed module. */
-export interface ModuleRequest {
-  readonly module: string;
-  readonly args: Dict;
-  readonly environment: Readonly<Record<string, string>>;
-  readonly user: string | undefined;
-  /** The content of a temporary file. */
-  readonly file: string | undefined;
-  readonly noLog: boolean;
-  readonly timeoutMs: number;
-  /** The task's module, if run-task.py must imitate its action plugin. */
-  readonly action?: string | undefined;
-  readonly interpreter?: string | undefined;
-  /** The user whose home is the working directory, even with `become`. */
-  readonly login?: string | undefined;
-  readonly checkMode?: boolean | undefined;
-  readonly diff?: boolean | undefined;
-}
 
 /** Parses the last line that is a JSON object, because libraries may print other output. */
 export function resultIn(output: string): Dict | undefined {
@@ -79,8 +62,12 @@ export async function runModule(
   const input = inputOf(request, JSON.parse(packed), store.pathOf('result'));
   await store.remove('result');
   const argv = ['python3', '-I', store.pathOf('launcher')];
-  const { stderr, timedOut, backgroundNotice } = await host.run({ argv, input, timeoutMs });
-  if (backgroundNotice !== undefined) warn(diagnostic('background_programs_stopped', backgroundNotice));
+  const { exitCode, stderr, timedOut, backgroundNotice } = await host.run({ argv, input, timeoutMs });
+  const notify = (notice: string) => warn(diagnostic('background_programs_stopped', notice));
+  const lacksPython = exitCode === 127 || exitCode === 203 || stderr.includes("need Python's standard library");
+  const plain = lacksPython ? await runWithoutPython(host, request, notify) : undefined;
+  if (plain !== undefined) return plain;
+  if (backgroundNotice !== undefined) notify(backgroundNotice);
   const output = (await store.read('result')) ?? stderr;
   await store.remove('result');
   const period = timeoutMs / 1000;
