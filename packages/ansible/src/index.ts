@@ -1,6 +1,7 @@
 export { type AnsiblePlay, ansiblePlay, todo, type VarsFile } from './ansible-play.ts';
 export type { Vars } from './handlers.ts';
 export type { HostTask, RecoverableBlock } from './host-task/host-task.ts';
+export { useAnswers } from './jinja/foreign.ts';
 export { omit, textOf } from './jinja/values.ts';
 export type { Keywords } from './keywords.ts';
 export type { LocalTask } from './local-tasks.ts';

@@ -1,5 +1,6 @@
 import { requireTextFile } from './binary-files.ts';
 import { JinjaError } from './jinja/error.ts';
+import { type Answers, askAnsible, siteAnswers } from './jinja/foreign.ts';
 import { isRandomPassword, refuseInPlan } from './jinja/host-filters.ts';
 import { expressionOf } from './jinja/regular-expression.ts';
 import { Callable, type Dict, isDict, isList, isTrue, textOf } from './jinja/values.ts';
@@ -15,7 +16,7 @@ import { asData, type Variables } from './variables.ts';
 /** The data that lookups can access. */
 export interface Found {
   readonly variables: () => Variables;
-  readonly role: () => Pick<RoleAssets, 'file' | 'files' | 'variables' | 'project'>;
+  readonly role: () => Pick<RoleAssets, 'file' | 'files' | 'variables' | 'project'> & { readonly name?: string };
   /** Sites imported by 0.1.0 unwrap a single list among the terms, turn an empty result into a string, and can ignore an unavailable lookup. */
   readonly isLegacy?: boolean;
   readonly isExact?: boolean;
@@ -86,8 +87,35 @@ const LOOKUPS: Readonly<Record<string, Lookup>> = {
 
 export const LOOKUP_NAMES: readonly string[] = [...Object.keys(LOOKUPS), ...LOOP_NAMES];
 
+const ownName = (type: unknown): string =>
+  textOf(type).replace(/^ansible\.builtin\.|^community\.general\.(?=flattened$|cartesian$)/, '');
+
+/** Returns true if only Ansible has the lookup. The conversion records `password`. */
+export const isForeignLookup = (type: unknown): boolean => ![...LOOKUP_NAMES, 'password'].includes(ownName(type));
+
+/** The results of a lookup that has failed with `errors='ignore'`. */
+const IGNORED: readonly unknown[] = [];
+
+const MAX_VARIABLES = 100;
+
+/** Repeats the call with each variable that the plugin turns out to read. */
+function foreignLookup({ name, terms, named }: LookupCall, found: Found, answers: Answers): readonly unknown[] {
+  const variables: Record<string, unknown> = {};
+  const call = { kind: 'lookup', name, args: terms, named, owner: found.role().name ?? '', variables } as const;
+  for (let count = 0; count <= MAX_VARIABLES; count++) {
+    const { value, needs } = askAnsible(call, answers);
+    if (needs === undefined) return value as readonly unknown[];
+    const variable = found.variables().get(needs);
+    // The conversion omits the variables that no task mentions, so Ansible may have this one.
+    if (variable === undefined)
+      throw new JinjaError('unsupported', `the \`${name}\` lookup reads \`${needs}\`, which the plan does not have`);
+    variables[needs] = variable;
+  }
+  throw new JinjaError('unsupported', `the \`${name}\` lookup reads more than ${MAX_VARIABLES} variables`);
+}
+
 function runLookup([type, ...written]: readonly unknown[], { errors, wantlist: _, ...named }: Dict, found: Found) {
-  const name = textOf(type).replace(/^ansible\.builtin\.|^community\.general\.(?=flattened$|cartesian$)/, '');
+  const name = ownName(type);
   try {
     // Ansible evaluates Jinja in a term, as in 'keys/{{ user }}'.
     const isName = /^(env|file|password|template)$/.test(name);
@@ -96,6 +124,8 @@ function runLookup([type, ...written]: readonly unknown[], { errors, wantlist: _
     if (results !== undefined) return results;
     const plugin = LOOKUPS[name];
     if (plugin !== undefined) return plugin(terms, named, found);
+    const answers = siteAnswers();
+    if (answers && isForeignLookup(name)) return foreignLookup({ name: textOf(type), terms, named }, found, answers);
     if (!LOOP_NAMES.includes(name)) throw new JinjaError('unsupported', `the \`${name}\` lookup is not available`);
     if (!found.isLegacy && listLookup(name)) return lookUpList(name, terms);
     // Every `with_*` loop is also a lookup.
@@ -103,9 +133,9 @@ function runLookup([type, ...written]: readonly unknown[], { errors, wantlist: _
   } catch (error) {
     // Ansible may succeed where we cannot run the lookup, so that is not an error to ignore.
     const isOurs = error instanceof JinjaError && error.code === 'unsupported' && found.role().project !== undefined;
-    if (!found.isLegacy && !LOOKUP_NAMES.includes(name)) throw error;
+    if (!found.isLegacy && !found.isExact && !LOOKUP_NAMES.includes(name)) throw error;
     if (found.isExact && error instanceof JinjaError && !/^(value|undefined)$/.test(error.code)) throw error;
-    if (error instanceof JinjaError && errors === 'ignore' && !isOurs) return [];
+    if (error instanceof JinjaError && errors === 'ignore' && !isOurs) return IGNORED;
     throw error;
   }
 }
@@ -116,7 +146,8 @@ export function lookups(found: Found): Readonly<Record<string, Callable>> {
   const lookup = new Callable((all, named) => {
     if (isRandomPassword(all) && passwordTerm(textOf(all[1]), named)) refuseInPlan('a random password');
     const values = runLookup(all, named, found);
-    if (!found.isLegacy && listLookup(all[0]) && values.length === 0) return values;
+    if (values === IGNORED && isForeignLookup(all[0]) && !found.isLegacy) return named.wantlist === true ? [] : null;
+    if (!found.isLegacy && (listLookup(all[0]) || isForeignLookup(all[0])) && values.length === 0) return values;
     return named.wantlist === true && isList(values) ? values : combine(values);
   });
   return { lookup, query, q: query };

@@ -252,9 +252,9 @@ export class Variables implements Names {
     return evaluate(readExpression(expression, true), this, this.#engine);
   }
 
-  /** Evaluates a parsed expression. */
-  compute(node: Expression): unknown {
-    return evaluate(node, this, this.#engine);
+  /** Evaluates a parsed expression. `answers` replaces the engine's, except in the values of variables. */
+  compute(node: Expression, answers?: Engine['answers']): unknown {
+    return evaluate(node, this, answers ? { ...this.#engine, answers } : this.#engine);
   }
 
   /** Renders a template. */

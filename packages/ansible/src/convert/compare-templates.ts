@@ -148,7 +148,7 @@ export function compareTemplates(
   for (const [i, name] of names.entries()) {
     const results = variables.flatMap((hostVars, host) => {
       const [text, actual] = [rendered?.[i]?.[host], renderWithOurEngine(role, name, hostVars, isRecorded)];
-      if (hasOwnFilters && actual instanceof JinjaError && actual.message.startsWith('unknown filter')) return [];
+      if (hasOwnFilters && actual instanceof JinjaError && /^(unknown filter|ipaddr\()/.test(actual.message)) return [];
       if (hasOwnFilters && actual instanceof JinjaError && actual.code === 'on_host') return [];
       if (typeof text === 'string') return [difference(text, actual)];
       // A custom filter is missing regardless of the task context.

@@ -1,29 +1,37 @@
 import { writeFileSync } from 'node:fs';
-import { join } from 'node:path';
-import { missingFiltersIn } from '../jinja/index.ts';
-import { inTexts } from '../jinja/names.ts';
+import { join, resolve } from 'node:path';
+import { foreignFilterOf, missingFiltersIn } from '../jinja/index.ts';
+import { inTexts, lookupsIn, nodesIn } from '../jinja/names.ts';
+import { isForeignLookup } from '../lookups.ts';
 import { Code } from './code.ts';
+import type { PluginPlaces } from './direct/answer-calls.ts';
 import { key, literal } from './expression.ts';
 import { NO_OP_MODULES } from './module-categories.ts';
 import type { ProjectTasks } from './plan-host-tasks.ts';
+import type { ProjectRole } from './project-roles.ts';
+import type { ReadPlay } from './read-play.ts';
 import type { Finding } from './report.ts';
 import { conditionsIn, inTemplatesOf, type TaskNode } from './task-graph.ts';
 
-/** Returns the filters that we lack, each with the first task that needs it, directly or through a variable. */
-export function missingFilters(
-  { graph, plan, definitions }: ProjectTasks,
-  roleOf: (node: TaskNode) => string,
-): ReadonlyMap<string, Finding> {
+type Find = (parsed: unknown) => readonly string[];
+
+/** Applies `find` to all the Jinja that a task evaluates, directly or through a variable. */
+function inTask(node: TaskNode, { plan, definitions }: ProjectTasks, find: Find): readonly string[] {
+  const { name: _, ...keywords } = node.task?.keywords ?? { vars: node.entry.vars };
+  const values = plan.flow.namesOf(node.entry).flatMap((name) => definitions.map((own) => own[name]));
+  return [
+    ...inTexts([node.task?.given, keywords, values], find),
+    ...find(conditionsIn(node).map((condition) => condition.node)),
+    ...inTemplatesOf(node, find),
+  ];
+}
+
+/** Returns the filters that an imported site must define, each with the first task that needs it. */
+export function missingFilters(tasks: ProjectTasks, roleOf: (node: TaskNode) => string): ReadonlyMap<string, Finding> {
   const found = new Map<string, Finding>();
-  for (const node of graph.nodes.filter(({ task }) => !NO_OP_MODULES.includes(task?.module ?? ''))) {
-    const { name: _, ...keywords } = node.task?.keywords ?? { vars: node.entry.vars };
-    const values = plan.flow.namesOf(node.entry).flatMap((name) => definitions.map((own) => own[name]));
-    const filters = [
-      ...inTexts([node.task?.given, keywords, values], missingFiltersIn),
-      ...missingFiltersIn(conditionsIn(node).map((condition) => condition.node)),
-      ...inTemplatesOf(node, missingFiltersIn),
-    ];
-    for (const filter of filters.filter((name) => !found.has(name)))
+  if (tasks.plan.isExact) return found;
+  for (const node of tasks.graph.nodes.filter(({ task }) => !NO_OP_MODULES.includes(task?.module ?? ''))) {
+    for (const filter of inTask(node, tasks, missingFiltersIn).filter((name) => !found.has(name)))
       found.set(filter, {
         role: roleOf(node),
         at: node.at,
@@ -31,6 +39,37 @@ export function missingFilters(
       });
   }
   return found;
+}
+
+const foreignIn: Find = (parsed) =>
+  nodesIn(parsed).flatMap((node) => {
+    const [call] = 'is' in node && node.is === 'call' ? lookupsIn(node) : [];
+    if (call !== node) return foreignFilterOf(node) ?? [];
+    const [type] = call.args.positional;
+    return type?.is === 'literal' && !isForeignLookup(type.value) ? [] : ['lookup'];
+  });
+
+/** Returns undefined unless a playbook that runs directly may use a filter or lookup that only Ansible has. */
+export function pluginPlaces(
+  tasks: ProjectTasks,
+  project: string,
+  plays: readonly { readonly name: string; readonly play: ReadPlay }[],
+  roles: readonly ProjectRole[],
+): PluginPlaces | undefined {
+  const isNeeded = (node: TaskNode) => {
+    const { name: _, block: __, ...entry } = node.entry;
+    const results = ['changed_when', 'failed_when', 'until'].flatMap((keyword) => entry[keyword] ?? []);
+    const own = inTexts([entry, results.map((condition) => `{{ ${condition} }}`)], foreignIn);
+    return own.length > 0 || inTask(node, tasks, foreignIn).length > 0;
+  };
+  if (!tasks.plan.isExact || !tasks.graph.nodes.some(isNeeded)) return undefined;
+  const owners = [
+    ...plays.map(({ name, play }) => [name, { playbook: resolve(project, play.loaded.directory) }]),
+    ...roles.flatMap(({ name, ansibleName, folder, directory }) =>
+      [ansibleName, name].map((key) => [key, { playbook: resolve(project, directory), role: resolve(folder.folder) }]),
+    ),
+  ];
+  return { project: resolve(project), owners: Object.fromEntries(owners) };
 }
 
 export function writeFilters(into: string, filters: ReadonlyMap<string, Finding>): void {

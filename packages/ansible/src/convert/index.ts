@@ -1,5 +1,6 @@
 export { hasFilter } from '../jinja/index.ts';
 export type { Difference, Outcome } from './context.ts';
+export { answerCalls, type KnownHost } from './direct/answer-calls.ts';
 export { judgeFindings } from './faithfulness.ts';
 export { formatImport } from './format.ts';
 export { convertProject, type ImportedProject, importProject } from './import-project.ts';

@@ -2,6 +2,7 @@ import { existsSync, statSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { JinjaError } from '../jinja/error.ts';
 import { type Dict, textOf } from '../jinja/values.ts';
+import { isForeignLookup } from '../lookups.ts';
 import { known } from '../modules/values.ts';
 import { type LookupCall, lookupVariable } from '../outside-lookups.ts';
 import { asConstant, runLocally } from './direct/run-locally.ts';
@@ -36,8 +37,13 @@ export class LookupRecorder {
     this.#isDirect = isDirect;
   }
 
+  /** Returns true if a plan has the result of a call, although the project's files do not determine it. */
+  handles(call: LookupCall): boolean {
+    return this.#records(call) || (this.#isDirect && isForeignLookup(call.name));
+  }
+
   /** An imported site would keep a result forever, which is only right for passwords. */
-  handles({ name, terms, named }: LookupCall): boolean {
+  #records({ name, terms, named }: LookupCall): boolean {
     const isFile = name === 'file' && terms.every(isOutsideProject) && Object.keys(named).length === 0;
     return name === 'password' || (this.#isDirect && (isFile || /^(env|(community\.general\.)?dig)$/.test(name)));
   }
@@ -48,7 +54,7 @@ export class LookupRecorder {
 
   /** Returns the results, with a placeholder for each secret, or undefined if the call is not one to record. */
   record(call: LookupCall, play: TaskNode): readonly unknown[] | undefined {
-    if (!this.handles(call) || hasVault(known([call.terms, call.named]))) return undefined;
+    if (!this.#records(call) || hasVault(known([call.terms, call.named]))) return undefined;
     if (JSON.stringify(call).includes(HIDDEN)) return undefined;
     const [results, variable] = [this.#results.get(play) ?? {}, lookupVariable(call)];
     this.#results.set(play, results);

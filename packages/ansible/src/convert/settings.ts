@@ -37,6 +37,7 @@ const UNSUPPORTED: Readonly<Record<string, (value: unknown) => boolean>> = {
 /** Returns the verdict for a changed setting. Undefined means that nothing is lost. */
 export function verdictOnSetting({ name, value }: Setting, isDirect = false): Verdict | undefined {
   if (isDirect && name === 'DEFAULT_MANAGED_STR' && !String(value).includes('%')) return undefined;
+  if (isDirect && /^DEFAULT_(FILTER|LOOKUP)_PLUGIN_PATH$/.test(name)) return undefined;
   if (CONVERTED.test(name) || IRRELEVANT.test(name)) return undefined;
   if (name === 'ANY_ERRORS_FATAL')
     return isNo(value) ? undefined : { is: 'differs', why: ANY_ERRORS_FATAL, impact: 'between hosts' };

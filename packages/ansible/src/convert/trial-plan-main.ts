@@ -1,8 +1,9 @@
-// The program behind `trialPlan`. It takes a site file and an OS family, and prints findings as JSON.
+// The program behind `trialPlan`. It takes a site file, an OS family and the kind of site, and prints findings as JSON.
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import type { HostName, JsonObject, SiteDocument } from '@rolecall/protocol';
 import type { RoleError } from '@rolecall/roles';
 import { evaluate } from '@rolecall/roles/testing';
+import { NOT_ANSWERED, useAnswers } from '../jinja/foreign.ts';
 import { collectTaskErrors } from '../task-errors.ts';
 import { FACTS } from './compare-templates.ts';
 import type { Finding } from './report.ts';
@@ -14,7 +15,9 @@ const RHEL = { id: 'rocky', name: 'Rocky Linux', version: '9.4', codename: '' };
 /** The import lists unconverted tasks, and a real plan runs the commands whose output is missing here. */
 const EXPECTED = /was not converted|does not work there yet/;
 
-const [file = '', family] = process.argv.slice(2);
+const [file = '', family, kind] = process.argv.slice(2);
+// Ansible is not asked about made-up facts.
+if (kind === 'playbook') useAnswers(() => undefined);
 const findings = new Map<string, Finding>();
 
 function record(error: unknown): void {
@@ -43,7 +46,11 @@ function evaluatePlays(call: ReturnType<typeof evaluate>): void {
     const samples = new Map(peers.toReversed().map(({ name, labels }) => [JSON.stringify(labels), name]));
     for (const host of [...samples.values()].slice(-MAX_HOSTS)) {
       const input = { use, params, peers, record: null, decided: { answers: {} }, host };
-      for (const error of collectTaskErrors(() => call({ call: 'resources', ...input }))) record(error);
+      for (const error of collectTaskErrors(() => call({ call: 'resources', ...input }))) {
+        // The later errors may only follow from the missing answer.
+        if (String(error).includes(NOT_ANSWERED)) break;
+        record(error);
+      }
     }
   }
 }

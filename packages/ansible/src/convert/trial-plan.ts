@@ -11,8 +11,13 @@ const TIMEOUT_MS = 300_000;
  * Evaluates a converted site on hosts with made-up facts, and returns its errors.
  * @param hooks the URL of a module that lets the site import Rolecall's packages
  */
-export function trialPlan(into: string, hooks: string, family: OsFamily = 'debian'): readonly Finding[] {
-  const args = ['--import', hooks, PROGRAM, resolve(into, 'site.ts'), family];
+export function trialPlan(
+  into: string,
+  hooks: string,
+  family: OsFamily = 'debian',
+  kind: 'import' | 'playbook' = 'import',
+): readonly Finding[] {
+  const args = ['--import', hooks, PROGRAM, resolve(into, 'site.ts'), family, kind];
   const options = { encoding: 'utf8', timeout: TIMEOUT_MS, maxBuffer: 64 * 1024 * 1024 } as const;
   const { status, stdout, stderr, error } = spawnSync(process.execPath, args, options);
   if (status === 0) return JSON.parse(stdout);

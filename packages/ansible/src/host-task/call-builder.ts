@@ -12,6 +12,7 @@ import { HostCondition, Registered } from '../registered.ts';
 import { availableIn, Incomplete, UnavailableError } from '../unavailable.ts';
 import { Implied, Literal, type Variables } from '../variables.ts';
 import { factGap } from './fact-gaps.ts';
+import { foreignAnswersIn } from './foreign-filters.ts';
 import { jinjaGap } from './jinja-gaps.ts';
 import { type Call, encode, lookupKey, mapChildren } from './spec.ts';
 
@@ -122,6 +123,8 @@ export class CallBuilder {
     if (names.includes('vars') && /\bvars\s*\[/.test(text))
       throw new JinjaError('unsupported', '`vars` is not available on the host: move it into a variable');
     this.#addLookups(parsed);
+    const answers = foreignAnswersIn(parsed, this.#variables, (read) => this.isOnHost(read));
+    Object.assign(this.#lookups, answers);
     const filter = filtersIn(parsed).find((name) => this.#variables.isCustomFilter(name));
     if (filter !== undefined) {
       throw new JinjaError('unsupported', `the filter ${filter} is not available on the host: move it into a variable`);

@@ -21,7 +21,7 @@ const FILTERS: Engine['filters'] = {
 
 /**
  * Creates the engine for host tasks, which has more filters than that of a plan.
- * @param lookups the results of the lookups that the plan has run, by `lookupKey`
+ * @param lookups the results of the lookups that the plan has run, by `lookupKey`, and Ansible's answers for filters
  */
 export function hostEngine(lookups: Dict = {}): Engine {
   const replay = (name: string) =>
@@ -37,5 +37,8 @@ export function hostEngine(lookups: Dict = {}): Engine {
       }
       throw new JinjaError('unsupported', `the plan has no result for the ${representation(positional[0])} lookup`);
     });
-  return ansibleEngine(undefined, { now, lookup: replay('lookup'), query: replay('query'), q: replay('q') }, FILTERS);
+  const globals = { now, lookup: replay('lookup'), query: replay('query'), q: replay('q') };
+  const hasAnswers = Object.keys(lookups).some((key) => !key.startsWith('['));
+  const answers = hasAnswers ? (key: string) => lookups[key] as string | undefined : undefined;
+  return { ...ansibleEngine(undefined, globals, FILTERS), answers };
 }

@@ -1,4 +1,5 @@
-import { argumentErrorsIn } from '../jinja/index.ts';
+import { siteAnswers } from '../jinja/foreign.ts';
+import { argumentErrorsIn, foreignFilterOf } from '../jinja/index.ts';
 import { dictMethods, listMethods } from '../jinja/methods.ts';
 import type { Expression, Part } from '../jinja/nodes.ts';
 import { textMethods } from '../jinja/text-methods.ts';
@@ -20,6 +21,7 @@ function gapOf(node: Expression | Part): string | undefined {
   if (node.is === 'call' && node.of.is === 'attribute' && !METHODS.includes(node.of.name))
     return `the method ${node.of.name}`;
   if (node.is !== 'filter' && node.is !== 'test') return undefined;
+  if (siteAnswers() !== undefined && foreignFilterOf(node) !== undefined) return undefined;
   if (!Object.hasOwn(node.is === 'test' ? tests : filters, node.name)) return `the ${node.is} ${node.name}`;
   const argument = node.args.positional[DELEGATES[node.name] ?? -1];
   const name = argument?.is === 'literal' ? /\w+$/.exec(String(argument.value))?.[0] : undefined;

@@ -1,4 +1,5 @@
 import type { DiagnosticText } from '@rolecall/protocol/diagnostic';
+import type { Answers } from './foreign.ts';
 import type { Part } from './nodes.ts';
 import type { Names } from './scope.ts';
 import type { Dict } from './values.ts';
@@ -14,6 +15,8 @@ export interface Engine {
   readonly globals: Names;
   /** Receives a warning each time that a result may differ from Ansible's. */
   readonly warn?: ((warning: DiagnosticText) => void) | undefined;
+  /** The results of the filters that only Ansible has. */
+  readonly answers?: Answers | undefined;
   /** Loads another template by name. Returns undefined if it doesn't exist. */
   load(name: string): readonly Part[] | undefined;
 }

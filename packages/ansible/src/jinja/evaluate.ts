@@ -1,6 +1,7 @@
 import { calleeOf, checkPrinted, checkResult } from './differences.ts';
 import type { Applied, Engine } from './engine.ts';
 import { JinjaError } from './error.ts';
+import { filterNamed } from './foreign.ts';
 import { attributeOf, itemOf, sliceOf } from './members.ts';
 import type { Arguments, Arithmetic, Comparison, Expression } from './nodes.ts';
 import type { Names } from './scope.ts';
@@ -133,6 +134,7 @@ const OPAQUE: readonly string[] = [
 
 interface Named {
   readonly name: string;
+  readonly fullName?: string;
   readonly of: Expression;
   readonly args: Arguments;
   readonly line: number;
@@ -140,11 +142,11 @@ interface Named {
 
 function apply(
   kind: 'filter' | 'test',
-  { name, of: subject, args, line }: Named,
+  { name, fullName = name, of: subject, args, line }: Named,
   of: Evaluator,
   engine: Engine,
 ): unknown {
-  const implementation: Applied | undefined = engine[kind === 'filter' ? 'filters' : 'tests'][name];
+  const implementation: Applied | undefined = kind === 'filter' ? filterNamed(fullName, engine) : engine.tests[name];
   if (implementation === undefined) throw new JinjaError('unsupported', `unknown ${kind} "${name}"`, line);
   const value = of(subject);
   if (kind === 'filter' && !OPAQUE.includes(name) && !(value instanceof Undefined))

@@ -10,9 +10,10 @@ import { markupFilters } from './filters/markup.ts';
 import { choiceFilters, numberFilters, pathFilters } from './filters/paths-and-numbers.ts';
 import { randomFilters } from './filters/random.ts';
 import { textFilters } from './filters/text.ts';
+import { isForeign, siteAnswers } from './foreign.ts';
 import { functions } from './functions.ts';
 import { hostFilterStubs } from './host-filters.ts';
-import type { Expression, Part } from './nodes.ts';
+import type { Expression, FilterCall, Part } from './nodes.ts';
 import { Scope } from './scope.ts';
 import { argumentError, withSignatures } from './signatures.ts';
 import { tests } from './tests.ts';
@@ -50,6 +51,16 @@ export function missingFiltersIn(node: unknown): readonly string[] {
   return isAvailable ? inside : [call.name, ...inside];
 }
 
+/** Returns the name of the filter that a node applies, directly or through `map`, if only Ansible has it. */
+export function foreignFilterOf(node: object): string | undefined {
+  // The filters of a block have no `is`.
+  if ('is' in node ? node.is !== 'filter' : !('args' in node && 'line' in node)) return undefined;
+  const { name, fullName = name, args } = node as FilterCall;
+  const [first, second] = args.positional.map((argument) => (argument.is === 'literal' ? argument.value : undefined));
+  const [applied, argument] = name === 'map' && typeof first === 'string' ? [first, second] : [fullName, first];
+  return isForeign(applied, argument, filters) ? applied : undefined;
+}
+
 /** Returns an error message for each call of a built-in filter or test with an argument that we lack. */
 export function argumentErrorsIn(node: unknown): readonly string[] {
   if (typeof node !== 'object' || node === null) return [];
@@ -75,6 +86,7 @@ export const ansibleEngine = (
     filters: extraFilters === undefined ? own.filters : { ...own.filters, ...extraFilters },
     tests: own.tests,
     load,
+    answers: siteAnswers(),
     globals: new Scope(undefined, { ...functions, ...extraGlobals }),
   };
 };

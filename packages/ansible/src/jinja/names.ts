@@ -51,6 +51,10 @@ export function lookupsIn(node: unknown): readonly Extract<Expression, { is: 'ca
   return isLookup ? [call] : Object.values(node).flatMap(lookupsIn);
 }
 
+/** Returns every object in parsed Jinja, outermost first. */
+export const nodesIn = (node: unknown): readonly object[] =>
+  typeof node === 'object' && node !== null ? [node, ...Object.values(node).flatMap(nodesIn)] : [];
+
 /** Returns the names of the filters that an expression uses. */
 export function filtersIn(node: unknown): readonly string[] {
   if (typeof node !== 'object' || node === null) return [];

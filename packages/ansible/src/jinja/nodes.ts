@@ -18,6 +18,7 @@ export type Expression =
       readonly is: 'filter';
       readonly of: Expression;
       readonly name: string;
+      readonly fullName?: string;
       readonly args: Arguments;
       readonly line: number;
     }
@@ -60,6 +61,8 @@ export interface Arguments {
 /** A filter and its arguments, without the input value. */
 export interface FilterCall {
   readonly name: string;
+  /** The name with its collection, if it is written with one. */
+  readonly fullName?: string;
   readonly args: Arguments;
   readonly line: number;
 }

@@ -253,22 +253,21 @@ export class ExpressionReader {
   /** Parses a filter without the leading `|`, as after `{% filter`. */
   filterName(): FilterCall {
     const { line } = this.now;
-    const name = this.#dotted();
-    return { name, args: this.isAt('(') ? this.arguments() : NO_ARGUMENTS, line };
+    return { ...this.#dotted(), args: this.isAt('(') ? this.arguments() : NO_ARGUMENTS, line };
   }
 
-  /** Parses a dotted name and drops the collection, so `ansible.builtin.basename` becomes `basename`. */
-  #dotted(): string {
-    let name = this.name();
-    while (this.skip('.')) name = this.name();
-    return name;
+  /** Parses a dotted name such as `ansible.builtin.basename`, whose `name` is `basename`. */
+  #dotted(): Pick<FilterCall, 'name' | 'fullName'> {
+    const parts = [this.name()];
+    while (this.skip('.')) parts.push(this.name());
+    return { name: parts.at(-1) ?? '', ...(parts.length > 1 && { fullName: parts.join('.') }) };
   }
 
   #test(of: Expression): Expression {
     this.expect('is');
     const { line } = this.now;
     const isNegated = this.skip('not');
-    const test: Expression = { is: 'test', of, name: this.#dotted(), args: this.#testArguments(), line };
+    const test: Expression = { is: 'test', of, name: this.#dotted().name, args: this.#testArguments(), line };
     return isNegated ? { is: 'not', of: test } : test;
   }
 

@@ -1,5 +1,6 @@
 import type { Applied, Engine } from '../engine.ts';
 import { JinjaError } from '../error.ts';
+import { filterNamed } from '../foreign.ts';
 import { itemOf } from '../members.ts';
 import {
   type Dict,
@@ -90,7 +91,7 @@ const map: Applied = (value, [name, ...args], named, engine) => {
       return found instanceof Undefined && named.default !== undefined ? named.default : found;
     });
   }
-  const filter = engine.filters[textOf(name).split('.').at(-1) ?? ''];
+  const filter = filterNamed(textOf(name), engine);
   if (filter === undefined) throw new JinjaError('unsupported', `unknown filter "${textOf(name)}"`);
   return itemsOf(value).map((item) => filter(item, args, named, engine));
 };
