@@ -4,7 +4,7 @@ import type { Dict } from '../jinja/values.ts';
 import { checkParsing, checkSettings, checkVariableFiles, onlyHasPassingChecks } from './check-project.ts';
 import { checkValues } from './check-values.ts';
 import type { Usage } from './context.ts';
-import { missingFilters, writeFilters } from './custom-filters.ts';
+import { missingFilters, pluginPlaces, writeFilters } from './custom-filters.ts';
 import { describePlay, specialVariables } from './direct/describe-play.ts';
 import { convertInto, type ImportedRole, type ImportOptions } from './import-role.ts';
 import { type AnsibleCall, type LoadedProject, loadProject } from './load-project.ts';
@@ -51,6 +51,7 @@ export interface ImportedProject {
   /** Maps the inventory names of the hosts that run tasks to their Rolecall names. */
   readonly hosts: ReadonlyMap<string, string>;
   readonly newPasswords: ReadonlyMap<string, string>;
+  readonly plugins: ReturnType<typeof pluginPlaces>;
 }
 
 /**
@@ -154,7 +155,8 @@ class ProjectImport {
     const findings = findingsOf(roles, { left: this.#left, differences: this.#differences, warnings });
     writeReport(into, roles, findings);
     if (direct) writeOrigins(into, folder, this.#plays, [...this.#convertedRoles.keys()]);
-    return { roles, findings, secrets, hosts, newPasswords: this.#secrets.newPasswords };
+    const plugins = pluginPlaces(this.#tasks, folder, this.#plays, this.#roles.all);
+    return { roles, findings, secrets, hosts, plugins, newPasswords: this.#secrets.newPasswords };
   }
 
   #convertPlay(play: ReadPlay): void {
