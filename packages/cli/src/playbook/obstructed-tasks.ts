@@ -2,6 +2,7 @@ import { findingAt } from '@rolecall/ansible/convert';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import type { RunView } from '@rolecall/protocol/run-view';
 import type { Client } from '../client/client.ts';
+import { siteWithAnswers } from './answers.ts';
 import { findingLines } from './conversion.ts';
 import type { ConvertedPlaybook } from './convert-playbook.ts';
 import { storeSecrets } from './secrets.ts';
@@ -34,6 +35,6 @@ export function reviser(client: Client, convert: (hostTasks: readonly string[]) 
       });
     }
     await storeSecrets(client, converted);
-    return converted.site;
+    return siteWithAnswers(client, converted);
   };
 }

@@ -18,6 +18,7 @@ import { openClient } from '../open.ts';
 import { runCommand } from '../standalone/options.ts';
 import { printable } from '../views/printable.ts';
 import { report, stopOnWarnings, warn } from '../warn.ts';
+import { siteWithAnswers } from './answers.ts';
 import { each, fallbackText } from './arguments.ts';
 import { playbookCache, writeToCache } from './cache.ts';
 import { familiesIn, findingLines, siteHooks } from './conversion.ts';
@@ -90,9 +91,11 @@ export async function runPlaybook<Options extends PlaybookOptions>(
   const own = { ...others, ...login, playbook, limit: limitFor(hosts) } as unknown as Options;
   const run = async (inner: Context): Promise<number> => {
     await storeSecrets(openClient(inner), converted);
-    return action(inner, converted.site, { ...own, revise: reviser(openClient(inner), convert) });
+    const site = await siteWithAnswers(openClient(inner), converted);
+    return action(inner, site, { ...own, revise: reviser(openClient(inner), convert) });
   };
   return runCommand(context, own, { subject: { hosts }, applies, action: run }).catch((error: RefusedError) => {
+    if (error instanceof UnreadableFile) return refuse(`  ${printable(error.message)}\n`);
     // The second plan of --twice follows an apply.
     if (error.fault === undefined || !SITE_ERRORS.test(error.code) || 'twice' in options) throw error;
     const [, file, line, message = error.message] = /^(\S+\.ts):(\d+)(?::\d+)?: (.*)$/s.exec(error.message) ?? [];
@@ -109,7 +112,7 @@ function checkUsage(playbook: string, { set, env, limit }: PlaybookOptions): voi
 
 /** A plan stops at its first error, so a trial looks for the others. */
 function allReasons(known: readonly Finding[], { site }: ConvertedPlaybook, { families }: PlaybookOptions): string {
-  const more = trialPlan(dirname(site), siteHooks(), familiesIn(families)[0]).filter(
+  const more = trialPlan(dirname(site), siteHooks(), familiesIn(families)[0], 'playbook').filter(
     ({ role, at }) => !known.some((other) => other.role === role && other.at === at),
   );
   return findingLines(known) + (more.length === 0 ? '' : `With made-up facts, these fail too:\n${findingLines(more)}`);
