@@ -1,6 +1,7 @@
 import { requireTextFile } from './binary-files.ts';
+import type { Answers } from './jinja/engine.ts';
 import { JinjaError } from './jinja/error.ts';
-import { type Answers, askAnsible, siteAnswers } from './jinja/foreign.ts';
+import { askAnsible, siteAnswers } from './jinja/foreign.ts';
 import { isRandomPassword, refuseInPlan } from './jinja/host-filters.ts';
 import { expressionOf } from './jinja/regular-expression.ts';
 import { Callable, type Dict, isDict, isList, isTrue, textOf } from './jinja/values.ts';

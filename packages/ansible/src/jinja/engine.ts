@@ -1,11 +1,13 @@
 import type { DiagnosticText } from '@rolecall/protocol/diagnostic';
-import type { Answers } from './foreign.ts';
 import type { Part } from './nodes.ts';
 import type { Names } from './scope.ts';
 import type { Dict } from './values.ts';
 
 /** The implementation of a filter or test. */
 export type Applied = (value: unknown, positional: readonly unknown[], named: Dict, engine: Engine) => unknown;
+
+/** Returns Ansible's answer to a call as JSON, or undefined if there is none. `call` is JSON, and `key` its hash. */
+export type Answers = (key: string, call: string) => string | undefined;
 
 /** Everything that expressions can use other than variables. */
 export interface Engine {

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import { asTuple, isTuple } from './differences.ts';
-import type { Applied, Engine } from './engine.ts';
+import type { Answers, Applied, Engine } from './engine.ts';
 import { JinjaError } from './error.ts';
 import { isAddressQuery } from './filters/addresses.ts';
 import { assertNotSecret, type Dict, Float, floatOf, isDict, isList, omit } from './values.ts';
@@ -16,9 +16,6 @@ export interface ForeignCall {
   /** The variables that a lookup has asked for. */
   readonly variables?: Dict;
 }
-
-/** Returns Ansible's answer to a call as JSON, or undefined if there is none. `call` is JSON, and `key` its hash. */
-export type Answers = (key: string, call: string) => string | undefined;
 
 export const NOT_ANSWERED = 'Ansible runs it before the plan, but its input is only read from the host later';
 

@@ -18,6 +18,7 @@ import jinja2
 from ansible import constants
 from ansible.parsing.dataloader import DataLoader
 from ansible.plugins import loader as plugins
+from ansible.release import __version__
 
 EFFECTS = {
     "it starts a process": r"subprocess\.|pty\.|os\.(system|exec|fork|spawn|posix_spawn|kill)|_posixsubprocess\.",
@@ -164,6 +165,8 @@ def evaluate(text):
         answer = {"value": to_json(run(*call["input"]))}
         if random.getstate() != state:
             stop(refused="its result is random")
+        if call["kind"] == "filter" and int(__version__.split(".")[1]) < 19 and re.search(r"\{[{%#]", json.dumps(answer)):
+            stop(refused="its result looks like Jinja, which ansible-core before 2.19 may evaluate again")
     except Stop:
         pass
     except Exception as error:  # The plan reports it with the task.
@@ -179,6 +182,11 @@ def evaluate(text):
 
 if hasattr(plugins, "init_plugin_loader"):  # Added in 2.15.
     plugins.init_plugin_loader()
+# Importing these starts processes, to find libraries and the machine's address. No plugin must be blamed for that.
+import ansible.plugins.filter.core
+import ansible.plugins.filter.encryption
+import ansible.plugins.lookup
+import ansible.template
 from ansible.utils.collection_loader import AnsibleCollectionConfig
 
 owners = given["owners"].values()
@@ -200,7 +208,8 @@ print(json.dumps(given["hosts"]), file=site.stdin, flush=True)
 for line in site.stdout:
     key, text = line.split(" ", 1)
     first = evaluate(text)
-    answers[key] = first if evaluate(text) == first else json.dumps({"refused": "its result differs each time"})
+    is_settled = first.startswith('{"refused"') or evaluate(text) == first
+    answers[key] = first if is_settled else json.dumps({"refused": "its result differs each time"})
     print(answers[key], file=site.stdin, flush=True)
 json.dump(answers, output)
 sys.exit(site.wait())
