@@ -49,13 +49,13 @@ export const IN_STEP_CASES: readonly InStepCase[] = [
     name: 'hosts include different files, and a loop repeats an include',
     plays: [
       play([
-        { include_tasks: "{{ 'primary' if inventory_hostname == 'h1' else 'follower' }}.yml" },
+        { include_tasks: { file: "tasks-{{ 'primary' if inventory_hostname == 'h1' else 'follower' }}.yml" } },
         { include_tasks: 'turn.yml', loop: ['h3', 'h2'] },
       ]),
     ],
     files: {
-      'primary.yml': [effect('start')],
-      'follower.yml': [effect('join')],
+      'tasks-primary.yml': [effect('start')],
+      'tasks-follower.yml': [effect('join')],
       'turn.yml': [effect('restart-{{ item }}', { when: 'inventory_hostname == item' }, 'h3')],
     },
     expected: 'start@h1 join@h2,h3 restart-h3@h3 restart-h2@h2',

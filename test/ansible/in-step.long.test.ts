@@ -42,7 +42,7 @@ test.each(IN_STEP_CASES)(
       writeFileSync(join(folder, name), stringify(value, { lineWidth: 0, aliasDuplicateObjects: false }));
     const site = join(folder, 'site.yml');
     const ansible = await hosts.playbook(site);
-    expect(await takeEffects()).toBe(expected);
+    expect({ effects: await takeEffects(), ...ansible }).toMatchObject({ effects: expected });
     const args = ['apply', site, '-i', join(folder, 'hosts'), '--yes'];
     const { exitCode, stdout, stderr } = await hosts.fleet.cli(args, { timeoutMs: 300_000 });
     const found = { effects: await takeEffects(), succeeded: exitCode === 0, output: stdout + stderr };

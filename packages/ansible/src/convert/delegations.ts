@@ -87,6 +87,8 @@ export class Delegations {
     const names = hosts.flatMap((host) => {
       return forEachItem(node, valuesOf(host), (variables) => tryFill(variables, node.entry.delegate_to, textOf));
     });
+    // An empty loop has no item, but the task is still delegated.
+    if (names.length === 0 && !String(node.entry.delegate_to).includes('{{')) names.push(node.entry.delegate_to);
     if (names.includes(undefined)) return "the project's variables do not tell which host it is";
     const all = [...new Set(names.map(String))];
     if (all.some((name) => /^(localhost|127\.0\.0\.1|::1)$/.test(name))) return 'it is the machine that runs Ansible';

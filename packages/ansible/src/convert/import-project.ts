@@ -5,10 +5,10 @@ import { checkParsing, checkSettings, checkVariableFiles, onlyHasPassingChecks }
 import { checkValues } from './check-values.ts';
 import type { Usage } from './context.ts';
 import { missingFilters, pluginPlaces, writeFilters } from './custom-filters.ts';
-import { describePlay, specialVariables } from './direct/describe-play.ts';
+import { describePlay } from './direct/describe-play.ts';
 import { convertInto, type ImportedRole, type ImportOptions } from './import-role.ts';
 import { type AnsibleCall, type LoadedProject, loadProject } from './load-project.ts';
-import { LocalReads } from './local-reads.ts';
+import type { LocalReads } from './local-reads.ts';
 import { LookupRecorder } from './lookup-recorder.ts';
 import { writeOrigins } from './origins.ts';
 import { type PackedModule, packModules } from './own-modules.ts';
@@ -19,6 +19,7 @@ import { type PlayContents, problemsOf, sharesHosts } from './play-problems.ts';
 import { playTags } from './play-tags.ts';
 import { usageFor } from './play-usage.ts';
 import { withPlaybookSources } from './playbook-files.ts';
+import { readsOfProject } from './project-reads.ts';
 import { type ProjectRole, ProjectRoles } from './project-roles.ts';
 import { playFolder, type ReadPlay, readPlay } from './read-play.ts';
 import { type Finding, type Findings, findingsOf, writeReport } from './report.ts';
@@ -101,21 +102,8 @@ class ProjectImport {
     this.#differences.push(...replacePasswordLookups(project, this.#readPlays, this.#roles, this.#secrets));
     this.#tasks = selectTasks(project, this.#readPlays, this.#roles);
     this.#parts = new PlayParts(project, this.#roles, this.#tasks);
-    const [{ plan, definitions }, recorder] = [
-      this.#tasks,
-      new LookupRecorder(this.#secrets.newPasswords, !!project.direct),
-    ];
-    this.#localReads = new LocalReads(options.folder, options.into, plan.flow, definitions, recorder);
-    for (const [play, root] of this.#tasks.roots) {
-      const special = project.direct && specialVariables(play.loaded);
-      const values = play.loaded.hosts.map((host) => ({
-        ansible_host: host,
-        ...(project.direct?.connection === 'local' && { ansible_connection: 'local' }),
-        ...special,
-        ...valuesOf(project, play, this.#roles, host),
-      }));
-      this.#localReads.add({ root, directory: play.loaded.directory, values });
-    }
+    const recorder = new LookupRecorder(this.#secrets.newPasswords, !!project.direct);
+    this.#localReads = readsOfProject(project, this.#roles, this.#tasks, options, recorder);
     this.#differences.push(...this.#tasks.differences, ...this.#parts.findings, ...recorder.findings);
     const roleOf = ({ source }: TaskNode) =>
       this.#roles.all.find(({ folder }) => folder.folder === source.folder)?.name;

@@ -35,7 +35,8 @@ function record(error: unknown): void {
 function evaluatePlays(call: ReturnType<typeof evaluate>): void {
   const site = call({ call: 'site' }) as unknown as SiteDocument;
   const os = { ...FACTS.os, ...(family === 'rhel' && RHEL) };
-  for (const { use, select, params: given } of site.uses) {
+  // The first part of a play evaluates all of its tasks.
+  for (const { use, select, params: given } of site.uses.filter(({ params }) => !params.part)) {
     const peers = (select.by === 'name' ? select.hosts : []).map((name) => ({
       name,
       address: '192.0.2.5',

@@ -125,7 +125,7 @@ export class TaskWriter {
         else this.#scopes.call('t.register', this.#resultOf(step), () => this.#write(step, conditions, place, scope));
       });
       if (this.#context.usage.mayMissFirstHost?.(entry)) this.#context.differs(at, FIRST_HOST_ONLY, 'between hosts');
-      if (id !== undefined) this.#context.differs(at, DELEGATED, 'playbook_differs');
+      if (id !== undefined && !this.#context.usage.plan?.isExact) this.#context.differs(at, DELEGATED);
       if (notifiesByItem(entry)) this.#context.differs(at, NOTIFIES_BY_ITEM);
       const difference = this.#context.usage.plan?.differenceOf(entry);
       if (difference !== undefined) this.#context.differs(at, difference);

@@ -33,7 +33,8 @@ useAnswers((key, call) => {
 
 const call = evaluate((await import(pathToFileURL(process.argv[2] ?? '').href)).default);
 const site = call({ call: 'site' }) as unknown as SiteDocument;
-for (const { use, select, params: given } of site.uses) {
+// The first part of a play evaluates all of its tasks.
+for (const { use, select, params: given } of site.uses.filter(({ params }) => !params.part)) {
   const peers = (select.by === 'name' ? select.hosts : [])
     .toSorted()
     .flatMap((name) => hosts.get(name) ?? [])

@@ -1,6 +1,7 @@
 import { statSync } from 'node:fs';
 import { relative, resolve } from 'node:path';
 import type { Dict } from '../../jinja/values.ts';
+import { LOOP_NAMES } from '../../loops.ts';
 import { PLAYBOOK } from '../../project.ts';
 import { loopKeyword } from '../loop.ts';
 import type { Finding } from '../report.ts';
@@ -41,7 +42,8 @@ function normalizeLoops({ graph }: Playbook): void {
   for (const { entry, isLeaf } of graph.nodes) {
     const keyword = loopKeyword(entry) ?? '';
     const short = keyword.replace(/ansible\.builtin\.|community\.general\.(?=flattened$|cartesian$)/, '');
-    const lookup = isLeaf && /^with_(env|file|password)$/.exec(short)?.[1];
+    const name = /^with_(.+)/.exec(short)?.[1];
+    const lookup = isLeaf && name !== undefined && (name === 'file' || !LOOP_NAMES.includes(name)) && name;
     if (lookup) {
       const vars = { ...(entry.vars as Dict), rolecall_terms: [entry[keyword]] };
       Object.assign(entry, { vars, loop: `{{ query('${lookup}', *(rolecall_terms | flatten(1))) }}` });
