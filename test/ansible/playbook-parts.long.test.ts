@@ -18,7 +18,11 @@ beforeEach(() => {
 afterEach(() => rmSync(folder, { recursive: true }));
 
 function convert(play: string, files: Record<string, string> = {}, isDirect = true) {
-  writeFiles(folder, { hosts: 'a\nb\n[all:vars]\nansible_user=root\n', 'site.yml': `- {hosts: all, ${play}}`, ...files });
+  writeFiles(folder, {
+    hosts: 'a\nb\n[all:vars]\nansible_user=root\n',
+    'site.yml': `- {hosts: all, ${play}}`,
+    ...files,
+  });
   const [playbook, inventory, into] = [join(folder, 'site.yml'), join(folder, 'hosts'), join(folder, 'out')];
   const direct = isDirect && { direct: { name: 'shop', args: [], fingerprint: () => 'x' } };
   return importProject({ folder, playbook, inventory, into, withModules: true, ...direct }).findings;
@@ -34,8 +38,27 @@ test('a play whose hosts all do the same is one use', async () => {
   expect(evaluate(await site())({ call: 'site' })).toMatchObject({ uses: [{ use: 'shop-tasks-on-all' }] });
 });
 
+test.each([
+  [
+    'a fact from `rescue`',
+    '{block: [command: a], rescue: [set_fact: {new: true}]}, command: b, {command: c, when: new | d(false)}',
+    4,
+  ],
+  ['`end_host`', `command: a, {meta: end_host, ${ON_A}}, command: b`, 2],
+])('hosts wait after %s', async (_, tasks, count) => {
+  convert(`tasks: [${tasks}]`);
+  expect(evaluate(await site())({ call: 'site' })).toHaveProperty('uses.length', count);
+});
+
+test('no host may drop out before a task that lists the remaining ones', async () => {
+  convert('tasks: [command: a, command: "join {{ ansible_play_hosts }}"]');
+  expect(evaluate(await site())({ call: 'site' })).toMatchObject({ uses: [{ tolerate: { except: ['a', 'b'] } }] });
+});
+
 test('a plan checks a task with the results of an earlier part', async () => {
-  convert('tasks: [{stat: {path: /a}, register: found}, {file: {path: /b, state: directory}, when: found.stat.exists}]');
+  convert(
+    'tasks: [{stat: {path: /a}, register: found}, {file: {path: /b, state: directory}, when: found.stat.exists}]',
+  );
   const [start, task] = resourcesIn(await site())('a').slice(-2);
   expect(start?.params.start).toMatchObject({ keepsFacts: true, earlier: [{ module: 'stat' }] });
   expect(task?.params.task.check.needs).toEqual(['found']);
@@ -44,6 +67,11 @@ test('a plan checks a task with the results of an earlier part', async () => {
 test.each([
   ['any_errors_fatal: true, tasks: [{block: [command: a], rescue: [command: b]}]', 'send all hosts to `rescue`'],
   ['tasks: [{block: [{command: a, run_once: true}], always: [command: b]}]', '`run_once` is inside a block'],
+  ['handlers: [{run_once: true, block: [{name: h, command: a}]}], tasks: [{command: b, notify: h}]', 'on a handler'],
+  [
+    'tasks: [{set_fact: {id: "{{ inventory_hostname }}"}}, {set_fact: {id: x}, run_once: true, when: reset}, command: "use {{ id }}"]',
+    'their own values',
+  ],
   ['strategy: free, tasks: [{command: a, run_once: true}]', 'the strategy `linear`'],
   ['tasks: [{command: a, register: r}, {command: b, run_once: "{{ r.changed }}"}]', 'only known during the run'],
 ])('refuses %s', (play, reason) => {

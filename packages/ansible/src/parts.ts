@@ -58,6 +58,8 @@ export class Parts {
   #position = -1;
   #loopDepth = 0;
   #isFlushing = false;
+  /** The last ID that was reached at each depth of loops. */
+  readonly #reached: string[] = [];
 
   constructor(play: Divided) {
     this.#parts = partsOf(play);
@@ -71,6 +73,7 @@ export class Parts {
   /** Moves on to a waypoint. Returns false if the host passes it more often than the conversion has expected. */
   reach(id: string, loopDepth = 0): boolean {
     const last = this.#route[this.#position];
+    this.#reached[loopDepth] = id;
     if (this.isDelegated || (last?.isOpaque && loopDepth > this.#loopDepth)) return true;
     if (this.#isFlushing) {
       this.current = Math.max(this.current, last?.handlers?.[id] ?? 0);
@@ -81,6 +84,11 @@ export class Parts {
     [this.#position, this.#loopDepth] = [index, loopDepth];
     this.current = Math.max(this.current, this.#route[index]?.part ?? 0);
     return true;
+  }
+
+  /** Starts an iteration of the loop that was reached last. Every host passes this, even if it skips the item. */
+  reachItem(loopDepth: number): void {
+    this.reach(`${this.#reached[loopDepth]} item`, loopDepth + 1);
   }
 
   flush(work: () => void): void {

@@ -123,6 +123,7 @@ export class Tasks {
         this.#asData(value),
       );
       const restore = this.#variables.add(values, 'scoped built in');
+      this.#runner.parts.reachItem(this.#runner.loopItems.length);
       this.#runner.loopItems.push(item);
       try {
         yield item;

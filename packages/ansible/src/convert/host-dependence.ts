@@ -66,7 +66,9 @@ export function hostDependence(root: TaskNode, variables: readonly (readonly Dic
     if (!node.isLeaf) return isSelective(node);
     if (mayRunOnce(node)) return false;
     const isPlain = /^(set_fact|include_vars)$/.test(node.task?.module ?? '');
-    return !isPlain || differs(flow.namesOf(node.entry)) || [...ancestorsOf(node)].some(isSelective);
+    const mayBeMissed =
+      node.isHandler || [...ancestorsOf(node)].some((outer) => isSelective(outer) || outer.entry.rescue);
+    return !isPlain || mayBeMissed || differs(flow.namesOf(node.entry));
   };
   const namesSetBy = (node: TaskNode): readonly string[] =>
     isInclude(node) && inPlay.has(node) && loopKeyword(node.entry) !== undefined

@@ -187,24 +187,13 @@ class ProjectImport {
     const contents = { play, direct: exact?.direct, folders: [folder, ...roles.map((role) => role.folder)] };
     const convertedRoles = roles.map((role) => this.#convertRole(role, play, usage));
     const converted = this.#writePlay(name, contents, folder, convertedRoles, usage);
-    const rollout = direct
-      ? throttleOf(root, loaded.hosts.length)
-      : rolloutOf(root, loaded.hosts.length, isFatalByDefault(this.#project));
+    const rollout = (direct ? throttleOf : rolloutOf)(root, loaded.hosts.length, isFatalByDefault(this.#project));
     // They would count towards the batches of a rollout.
     const others = (rollout?.batch === undefined && exact?.others) || [];
     const delegates = this.#tasks.delegations.of(root).flatMap(({ hosts }) => hosts);
     for (const host of [...loaded.hosts, ...delegates, ...others]) this.#usedHosts.add(host);
-    this.#plays.push({
-      ...contents,
-      name,
-      at,
-      pattern,
-      rollout,
-      others,
-      steps: this.#parts.stepsOf(play),
-      hosts: loaded.hosts,
-      converted,
-    });
+    const steps = this.#parts.stepsOf(play);
+    this.#plays.push({ ...contents, name, at, pattern, rollout, others, steps, hosts: loaded.hosts, converted });
   }
 
   #writePlay(

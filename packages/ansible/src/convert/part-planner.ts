@@ -1,34 +1,14 @@
-import { namesInTexts } from '../jinja/names.ts';
-import { type Dict, isList, textOf } from '../jinja/values.ts';
+import { isDeepStrictEqual } from 'node:util';
 import type { PlayPart, Waypoint } from '../parts.ts';
-import type { Delegations } from './delegations.ts';
-import { isInclude, passedOnBy, sharedResultsOf } from './host-dependence.ts';
-import type { HostTaskPlan } from './host-task-plan.ts';
+import { isInclude, mayRunOnce, passedOnBy, sharedResultsOf } from './host-dependence.ts';
 import { isNo } from './keywords.ts';
 import { loopKeyword } from './loop.ts';
 import { mayResolveTo } from './names.ts';
-import type { Entry } from './read-task.ts';
-import { forEachItem, tryFill } from './subjects.ts';
+import { metaAction, type PlannerInput, PlayTasks } from './play-tasks.ts';
 import { descendantsOf, type TaskNode } from './task-graph.ts';
-
-export interface PlannerInput {
-  readonly root: TaskNode;
-  readonly hosts: readonly string[];
-  readonly valuesOf: (host: string) => Dict;
-  readonly plan: HostTaskPlan;
-  readonly delegations: Delegations;
-  /** False for a single host, and for strategies whose hosts never wait. */
-  readonly isLinear: boolean;
-  readonly isFatalByDefault: boolean;
-  readonly isSelective: (node: TaskNode) => boolean;
-  readonly markOf: (node: TaskNode) => string;
-}
 
 /** What a failure in a part means: its host drops out, or all hosts stop. `once` runs only on the first host. */
 type Mode = 'plain' | 'fatal' | 'once';
-
-/** Modules that neither change nor look at anything, so that their order among hosts cannot matter. */
-const QUIET = /^(set_fact|assert|fail|debug|include_vars|meta)$/;
 
 const IN_LOOP = 'its loop is only known during the run';
 
@@ -42,6 +22,7 @@ export class PartPlanner {
   /** The first task that may run on only some hosts. */
   firstSelective: TaskNode | undefined;
   readonly #input: PlannerInput;
+  readonly #tasks: PlayTasks;
   /** Undefined while the current part is empty. */
   #mode: Mode | undefined;
   #isBarrierDue = false;
@@ -50,6 +31,7 @@ export class PartPlanner {
 
   constructor(input: PlannerInput) {
     this.#input = input;
+    this.#tasks = new PlayTasks(input);
     const { root } = input;
     const own = root.children.filter(({ isHandler }) => !isHandler);
     const roles = own.filter(({ at }) => !at.startsWith('#'));
@@ -69,7 +51,9 @@ export class PartPlanner {
   }
 
   #update(values: PlayPart): void {
-    this.parts.push({ ...this.parts.pop(), ...values });
+    const part = this.parts.pop();
+    const needs = [...new Set([...(part?.needs ?? []), ...(values.needs ?? [])])];
+    this.parts.push({ ...part, ...values, ...(needs.length > 0 && { needs }) });
   }
 
   /** Adds a part that holds none of the play's own tasks, and opens the next one. */
@@ -78,21 +62,11 @@ export class PartPlanner {
     this.#mode = undefined;
   }
 
-  /** Returns the nearest value of a boolean keyword, or undefined if only the run can tell. */
-  #flag(keyword: string, path: readonly TaskNode[], fallback = false): boolean | undefined {
-    const value = path.map((node) => passedOnBy(node)[keyword]).findLast((given) => given !== undefined) ?? fallback;
-    if (namesInTexts(value).length === 0) return !isNo(value);
-    const { root, hosts, valuesOf, plan } = this.#input;
-    if (plan.flow.closure(namesInTexts(value)).some((name) => plan.flow.producersOf(name).length > 0)) return undefined;
-    const [filled] = forEachItem(root, valuesOf(hosts[0] ?? ''), (variables) => tryFill(variables, value));
-    return filled === undefined ? undefined : !isNo(filled);
-  }
-
   #modeOf(node: TaskNode, around: readonly TaskNode[]): Mode {
     if (this.#input.hosts.length === 1) return 'plain';
     const path = [...around, node];
-    const isOnce = this.#flag('run_once', path);
-    const isFatal = this.#flag('any_errors_fatal', path, this.#input.isFatalByDefault);
+    const isOnce = this.#tasks.flag('run_once', path);
+    const isFatal = this.#tasks.flag('any_errors_fatal', path, this.#input.isFatalByDefault);
     if (isOnce === undefined || isFatal === undefined)
       this.obstacles.set(
         node,
@@ -124,49 +98,37 @@ export class PartPlanner {
     this.#isBarrierDue ||= hasBarriers;
   }
 
-  #isQuiet = (node: TaskNode): boolean =>
-    [node, ...descendantsOf(node)].every(
-      (each) => !each.isLeaf || each.task?.isLocal || QUIET.test(each.task?.module ?? '') || !this.#isKept(each),
-    );
-
-  #isKept = (node: TaskNode): boolean => this.#input.plan.flow.nodes.includes(node);
-
   #visit(node: TaskNode, around: readonly TaskNode[]): void {
-    if (around.includes(node) || !this.#isKept(node)) return;
+    if (around.includes(node) || !this.#tasks.isKept(node)) return;
     const { delegations, isSelective, markOf } = this.#input;
-    const { entry, task } = node;
+    const { entry } = node;
     this.#topics.push(...[passedOnBy(node).notify ?? []].flat().map(String));
     if (delegations.idOf(entry) !== undefined) this.#delegate(node, around);
-    else if (task?.module === 'meta' && /flush_handlers/.test(String(task.given._raw_params)))
+    else if (metaAction(node) === 'flush_handlers') {
+      // The hosts that skip this flush keep their notifications.
+      const kept = [...around, node].some(isSelective) ? [...this.#topics] : [];
       this.#flush(markOf(node));
-    else if (node.isLeaf) this.#task(node, around);
+      this.#topics = kept;
+    } else if (node.isLeaf) this.#task(node, around);
     else {
       const isForSome = isSelective(node) || (isInclude(node) && !isNo(entry.run_once ?? false));
-      this.#between(isForSome && !this.#isQuiet(node), node, () => this.#container(node, around));
+      this.#between(isForSome && !this.#tasks.isQuiet(node), node, () => this.#container(node, around));
     }
   }
 
   #task(node: TaskNode, around: readonly TaskNode[]): void {
     const { plan, isSelective, markOf, hosts } = this.#input;
-    const [mode, isQuiet] = [this.#modeOf(node, around), this.#isQuiet(node)];
-    const obstacle = mode === 'once' ? this.#onceObstacle(node, around) : undefined;
+    const [mode, isQuiet] = [this.#modeOf(node, around), this.#tasks.isQuiet(node)];
+    const obstacle = mode === 'once' ? this.#tasks.onceObstacle(node, around) : undefined;
     if (obstacle !== undefined) this.obstacles.set(node, `\`run_once\` ${obstacle}`);
     // The plan evaluates the others, and they leave nothing for a host to do.
     if (!isQuiet || plan.reasonFor(node.entry) !== undefined)
       this.#between(!isQuiet && isSelective(node), node, () => this.#place(mode, isQuiet));
+    this.#isBarrierDue ||= metaAction(node) === 'end_host' && [...around, node].some(isSelective);
+    this.#update({ needs: this.#tasks.hostsNeededBy(node, around) });
     this.#mark(markOf(node));
     const names = mode === 'once' ? sharedResultsOf(node, plan.flow) : [];
     if (names.length > 0) this.#insert({ shares: { names, from: hosts[0] ?? '' } });
-  }
-
-  #onceObstacle(node: TaskNode, around: readonly TaskNode[]): string | undefined {
-    const { plan, isSelective } = this.#input;
-    if (around.some(({ entry }) => entry.rescue ?? entry.always)) return 'is inside a block with `rescue` or `always`';
-    if (around.some((outer) => isInclude(outer) && isSelective(outer)))
-      return 'is inside an include that may not reach the first host';
-    const setsMore =
-      node.task?.module === 'include_vars' || node.task?.isLocal || plan.flow.mayAlsoSet(node).length > 0;
-    return setsMore ? 'cannot pass the variables of this task on to the other hosts' : undefined;
   }
 
   #delegate(node: TaskNode, around: readonly TaskNode[]): void {
@@ -187,27 +149,36 @@ export class PartPlanner {
   }
 
   #container(node: TaskNode, around: readonly TaskNode[]): void {
-    const { entry, children } = node;
-    const path = [...around, node];
-    const count = loopKeyword(entry) === undefined ? 1 : this.#iterationsOf(node);
-    if (count === undefined) {
+    const { entry, task, children } = node;
+    const { isSelective, markOf } = this.#input;
+    const hasLoop = loopKeyword(entry) !== undefined;
+    const lists = hasLoop ? this.#tasks.loopsOf(node) : [];
+    if (lists === undefined) {
       this.#unknownLoop(node, around);
       return;
     }
-    if (node.task !== undefined || entry.block !== undefined) this.#mark(this.#input.markOf(node));
+    const isForSome = isSelective(node) && !this.#tasks.isQuiet(node);
+    if (isForSome && lists.some((list) => !isDeepStrictEqual(list, lists[0])))
+      this.differences.set(node, 'hosts with different items run them at the same time, and not one after another');
+    const dependencies = children.filter((child) => child.task === undefined && child.entry.block === undefined);
+    if (
+      dependencies.some(
+        (one, i) => isSelective(one) && dependencies.slice(i + 1).some(({ source }) => source === one.source),
+      )
+    )
+      this.obstacles.set(node, 'the role depends twice on the same role, for different hosts');
+    if (task !== undefined || entry.block !== undefined) this.#mark(markOf(node));
     if ((entry.rescue ?? entry.always) !== undefined) this.#checkRecovery(node, around);
-    const rescue = [entry.rescue].flat();
-    const groups = this.#inOrder(
-      node,
-      Map.groupBy(children, (child) => (node.task ? fileOf(child) : partOf(entry, child))),
-    );
+    const groups = this.#tasks.groupsIn(node);
+    // Ansible runs the files that hosts have chosen one after another.
+    const isChoice = isForSome && isInclude(node) && groups.length > 1;
+    const count = lists.reduce((most, list) => Math.max(most, list.length), 1);
     for (let iteration = 0; iteration < count; iteration++) {
+      this.#isBarrierDue ||= isForSome;
+      if (hasLoop) this.#mark(`${markOf(node)} item`);
       for (const group of groups) {
-        // Ansible runs the files that hosts have chosen one after another.
-        const isForSome =
-          rescue.includes(group[0]?.entry) || (isInclude(node) && groups.length > 1 && this.#input.isSelective(node));
-        this.#between(isForSome, node, () => {
-          for (const child of group) this.#visit(child, path);
+        this.#between(isChoice || [entry.rescue].flat().includes(group[0]?.entry), node, () => {
+          for (const child of group) this.#visit(child, [...around, node]);
         });
       }
     }
@@ -220,40 +191,28 @@ export class PartPlanner {
     else this.differences.set(node, 'if a host fails in this block, the others finish the block before they stop');
   }
 
-  /** Orders the files of an include by the first host that chooses them. */
-  #inOrder(node: TaskNode, groups: ReadonlyMap<string, readonly TaskNode[]>): readonly (readonly TaskNode[])[] {
-    const { hosts, valuesOf } = this.#input;
-    if (node.task?.module !== 'include_tasks' || groups.size < 2) return [...groups.values()];
-    const name = node.task.given.file ?? node.task.given._raw_params;
-    const chosen = hosts.flatMap((host) =>
-      forEachItem(node, valuesOf(host), (values) => tryFill(values, name, textOf)),
-    );
-    const rankOf = (file: string) => [...chosen, file].findIndex((other) => `/${file}`.endsWith(`/${other}`));
-    return [...groups].toSorted(([one], [other]) => rankOf(one) - rankOf(other)).map(([, group]) => group);
-  }
-
-  /** Returns the most iterations that a host makes, or undefined if the project's variables do not tell. */
-  #iterationsOf(node: TaskNode): number | undefined {
-    const { hosts, valuesOf, plan } = this.#input;
-    const over = node.entry[loopKeyword(node.entry) ?? ''];
-    if (plan.flow.closure(namesInTexts(over)).some((name) => plan.flow.producersOf(name).length > 0)) return undefined;
-    const lists = hosts.map((host) =>
-      forEachItem(node, valuesOf(host), (values) => values.isDefined(loopVariableOf(node.entry))),
-    );
-    return lists.flat().every(Boolean) ? lists.reduce((most, list) => Math.max(most, list.length), 1) : undefined;
-  }
-
   #unknownLoop(node: TaskNode, around: readonly TaskNode[]): void {
     const mode = this.#modeOf(node, around) === 'plain' ? 'plain' : 'fatal';
     for (const inner of descendantsOf(node)) {
       const own = this.#modeOf(inner, [...around, node]);
       this.#topics.push(...[inner.entry.notify ?? []].flat().map(String));
       if (own === 'once') this.obstacles.set(inner, `\`run_once\` is inside an include, and ${IN_LOOP}`);
-      if (!this.#isQuiet(inner) && (own === 'fatal' || this.#hasFailureLimit || this.#input.isSelective(inner)))
+      if (!this.#tasks.isQuiet(inner) && (own === 'fatal' || this.#hasFailureLimit || this.#input.isSelective(inner)))
         this.differences.set(node, `the hosts do not wait for each other inside this include, because ${IN_LOOP}`);
     }
     this.#between(this.differences.has(node), node, () => this.#place(mode));
     this.#mark(this.#input.markOf(node), { isOpaque: true });
+  }
+
+  #checkHandler(node: TaskNode): void {
+    const { hosts, isSelective } = this.#input;
+    const inside = [...descendantsOf(node)];
+    if (hosts.length > 1 && [node, ...inside].some(mayRunOnce))
+      this.obstacles.set(node, '`run_once` is set on a handler');
+    if (inside.length > 0 && loopKeyword(node.entry) !== undefined && isSelective(node))
+      this.obstacles.set(node, 'the hosts cannot take turns inside a handler');
+    else if (inside.some((inner) => isSelective(inner) && !this.#tasks.isQuiet(inner)))
+      this.differences.set(node, 'the hosts do not wait for each other inside this handler');
   }
 
   /** A handler runs only on the hosts that have notified it, which does not matter if nothing else sets them apart. */
@@ -267,7 +226,7 @@ export class PartPlanner {
       const matches = (topic: string) => names.some((name) => mayResolveTo(name, topic) || mayResolveTo(topic, name));
       if (!this.#topics.some((topic) => matches(topic) || matches(topic.replace(/^.*? : /, '')))) continue;
       const mode = this.#modeOf(node, [root]);
-      if (mode === 'once') this.obstacles.set(node, '`run_once` is set on a handler');
+      this.#checkHandler(node);
       const isUniform = isLast && this.parts.length === 1 && !this.#isBarrierDue && !isSelective(node);
       this.#between(!isUniform, node, () => this.#place(mode));
       handlers[markOf(node)] = this.parts.length - 1;
@@ -276,10 +235,3 @@ export class PartPlanner {
     this.#topics = [];
   }
 }
-
-const fileOf = ({ at }: TaskNode): string => at.replace(/:\d+$/, '');
-
-const partOf = (block: Entry, { entry }: TaskNode): string =>
-  ['rescue', 'always'].find((part) => isList(block[part]) && block[part].includes(entry)) ?? 'block';
-
-const loopVariableOf = (entry: Entry): string => String((entry.loop_control as Dict | undefined)?.loop_var ?? 'item');

@@ -64,7 +64,11 @@ export class PlayParts {
     const refuse = (what: string) => this.findings.push({ role: 'site', at: play.at, what });
     if (Number.isNaN(percentage) && count > 1) refuse('`max_fail_percentage` is not a number');
     if (parts.length > MAX_PARTS) refuse(`its hosts would wait for each other more than ${MAX_PARTS} times`);
-    for (const [{ entry }, why] of obstacles) this.#obstacles.set(entry, why);
+    for (const [node, why] of obstacles) {
+      // The plan may yet find a task or a block to be skipped.
+      if (node.task ?? node.entry.block) this.#obstacles.set(node.entry, why);
+      else this.findings.push(findingOn(node, why));
+    }
     for (const [node, what] of differences) this.findings.push(findingOn(node, what, 'playbook_differs'));
     for (const node of parts.length > 1 ? descendantsOf(root) : []) this.#marks.set(node.entry, ids.get(node) ?? '');
     this.#steps.set(play, {

@@ -42,3 +42,22 @@ test('a host that may not fail blocks the dependents, also if it has dropped out
   expect(started(['two@a'], 2, 'two@a')).toBe('one@a one@b one@c two@a two@b two@c');
   expect(started(['one@a'], 2, 'two@a')).toBe('one@a one@b one@c two@b two@c');
 });
+
+test('a use whose hosts have all dropped out still holds back the next one', () => {
+  const mayFail = { group: 'play' as UseName, max: 1 };
+  const nodes = [
+    node('one@a', { mayFail, maxUnavailable: 2 }),
+    node('one@b', { mayFail, maxUnavailable: 2 }),
+    node('two@a', { mayFail, after: ['one@-' as InstanceId] }),
+    node('three@c', { mayFail, after: ['two@-' as InstanceId] }),
+  ];
+  const start = fold([graph(...nodes), ...nodes.map(({ instance }) => planned(instance))]);
+  const working = fold(
+    nextMoves(start).flatMap((move) => eventsOf(start, move)),
+    start,
+  );
+  const [first] = working.instances.values().map((instance) => finished(instance, true));
+  let run = fold(first ? [first] : [], working);
+  for (let round = 0; round < 5; round++) for (const move of nextMoves(run)) run = fold(eventsOf(run, move), run);
+  expect(run.instances.values().map(({ phase }) => phase)).toEqual(['ended', 'working', 'waiting', 'waiting']);
+});

@@ -88,11 +88,14 @@ function start(instance: InstanceState, index: RoundIndex): Move | undefined {
   if (instance.step?.always === true) return startFinallyStep(instance, index);
   if (index.run.cancelling > 0) return end(instance, 'cancelled');
   const dropped = index.dropouts.reasonToSkip(instance);
-  if (dropped !== undefined) return end(instance, 'skipped', dropped);
+  if (dropped?.code === 'too_many_failed') return end(instance, 'skipped', dropped);
   const broken = brokenFor(index, instance);
   if (broken !== undefined) {
     return end(instance, 'skipped', { code: 'upstream', message: brokenBy(broken, instance, index) });
   }
+  // It waits for its turn, or a use whose hosts have all dropped out would release its dependents too early.
+  if (dropped !== undefined)
+    return missingFor(index, instance).count > 0 ? undefined : end(instance, 'skipped', dropped);
   const stopped = stoppedByFailures(instance, index);
   if (stopped !== undefined) return end(instance, 'skipped', { code: 'too_many_failed', message: stopped });
   if (instance.catalog === null && !isDeferred(instance)) {
