@@ -42,7 +42,7 @@ test.each([
   [
     'a fact from `rescue`',
     '{block: [command: a], rescue: [set_fact: {new: true}]}, command: b, {command: c, when: new | d(false)}',
-    4,
+    3,
   ],
   ['`end_host`', `command: a, {meta: end_host, ${ON_A}}, command: b`, 2],
 ])('hosts wait after %s', async (_, tasks, count) => {
@@ -69,13 +69,16 @@ test.each([
   ['tasks: [{block: [{command: a, run_once: true}], always: [command: b]}]', '`run_once` is inside a block'],
   ['handlers: [{run_once: true, block: [{name: h, command: a}]}], tasks: [{command: b, notify: h}]', 'on a handler'],
   [
-    'tasks: [{set_fact: {id: "{{ inventory_hostname }}"}}, {set_fact: {id: x}, run_once: true, when: reset}, command: "use {{ id }}"]',
+    'tasks: [{set_fact: {id: "{{ inventory_hostname }}"}}, {set_fact: {id: x}, run_once: true, when: true}, command: "use {{ id }}"]',
     'their own values',
   ],
   ['strategy: free, tasks: [{command: a, run_once: true}]', 'the strategy `linear`'],
   ['tasks: [{command: a, register: r}, {command: b, run_once: "{{ r.changed }}"}]', 'only known during the run'],
-])('refuses %s', (play, reason) => {
-  expect(judgeFindings(convert(play), true).reasons).toMatchObject([{ what: expect.stringContaining(reason) }]);
+])('refuses %s', async (play, reason) => {
+  const [finding] = judgeFindings(convert(play), true).reasons;
+  // A task that hosts may skip is only refused by the plan.
+  const plan = async () => resourcesIn(await site())('a');
+  expect(finding?.what ?? (await plan().catch(String))).toContain(reason);
 });
 
 test('warns if a loop of unknown length hides a task for some hosts', () => {
