@@ -50,15 +50,15 @@ export const IN_STEP_CASES: readonly InStepCase[] = [
     plays: [
       play([
         { include_tasks: { file: "tasks-{{ 'primary' if inventory_hostname == 'h1' else 'follower' }}.yml" } },
-        { include_tasks: 'turn.yml', loop: ['h3', 'h2'], when: 'inventory_hostname == item' },
+        { include_tasks: 'turn.yml', loop: ['h2', 'h3'], when: 'inventory_hostname == item' },
       ]),
     ],
     files: {
       'tasks-primary.yml': [effect('start')],
       'tasks-follower.yml': [effect('join')],
-      'turn.yml': [effect('stop'), effect('restart', {}, 'h3')],
+      'turn.yml': [effect('stop'), effect('restart', {}, 'h2')],
     },
-    expected: 'start@h1 join@h2,h3 stop@h3 restart@h3 stop@h2 restart@h2',
+    expected: 'start@h1 join@h2,h3 stop@h2 restart@h2 stop@h3 restart@h3',
   },
   {
     name: 'a handler on one host runs before the next task on the others',

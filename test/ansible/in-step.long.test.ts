@@ -41,7 +41,8 @@ test.each(IN_STEP_CASES)(
     for (const [name, value] of Object.entries({ 'site.yml': plays, ...files }))
       writeFileSync(join(folder, name), stringify(value, { lineWidth: 0, aliasDuplicateObjects: false }));
     const site = join(folder, 'site.yml');
-    const ansible = await hosts.playbook(site);
+    // With more forks, the order of includes would depend on which host answers first.
+    const ansible = await hosts.playbook(site, '--forks', '1');
     expect({ effects: await takeEffects(), ...ansible }).toMatchObject({ effects: expected });
     const args = ['apply', site, '-i', join(folder, 'hosts'), '--yes'];
     const { exitCode, stdout, stderr } = await hosts.fleet.cli(args, { timeoutMs: 300_000 });

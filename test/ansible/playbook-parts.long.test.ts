@@ -92,3 +92,9 @@ test('an import reports that its hosts do not wait', () => {
   const { differences } = convert(`tasks: [{command: a, ${ON_A}}, {command: b}]`, {}, false);
   expect(differences).toContainEqual(expect.objectContaining({ what: expect.stringContaining('do not wait') }));
 });
+
+test("a task can read another host's address on an interface that only its own host knows", async () => {
+  const address = "hostvars.b['ansible_' + ansible_default_ipv4.interface].ipv4.address";
+  convert(`tasks: [command: "join {{ ${address} }}"]`);
+  expect(resourcesIn(await site())('a').at(-1)?.params.task.calls[0].variables).toHaveProperty('hostvars.b');
+});

@@ -150,7 +150,7 @@ export class PartPlanner {
 
   #container(node: TaskNode, around: readonly TaskNode[]): void {
     const { entry, task, children } = node;
-    const { isSelective, markOf } = this.#input;
+    const { hosts, isSelective, markOf } = this.#input;
     const hasLoop = loopKeyword(entry) !== undefined;
     const lists = hasLoop ? this.#tasks.loopsOf(node) : [];
     if (lists === undefined) {
@@ -160,6 +160,9 @@ export class PartPlanner {
     const isForSome = isSelective(node) && !this.#tasks.isQuiet(node);
     if (isForSome && lists.some((list) => !isDeepStrictEqual(list, lists[0])))
       this.differences.set(node, 'hosts with different items run them at the same time, and not one after another');
+    const turns = (lists[0] ?? []).map((item) => hosts.indexOf(String(item))).filter((index) => index !== -1);
+    if (isForSome && turns.some((turn, index) => turn < (turns[index - 1] ?? 0)))
+      this.differences.set(node, "the hosts take turns in the order of the loop, but Ansible goes by the inventory's");
     const dependencies = children.filter((child) => child.task === undefined && child.entry.block === undefined);
     if (
       dependencies.some(

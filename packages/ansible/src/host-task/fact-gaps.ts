@@ -33,12 +33,20 @@ function needsWhole(given: Expression | Part, variables: Variables): boolean {
   }
 }
 
+/** Returns the `x[key]` in `x[key].ipv4`. Whatever the key is, only an interface has that member, and the host has them all. */
+function interfaceIn(given: Expression): Expression | undefined {
+  const node = asItem(given);
+  if (node.is !== 'item' && node.is !== 'attribute') return undefined;
+  const member = node.is === 'attribute' ? node.name : node.key.is === 'literal' && node.key.value;
+  return /^ipv[46]$/.test(String(member)) && node.of.is === 'item' ? node.of : undefined;
+}
+
 /** Returns an error message if parsed Jinja could take a fact that the host lacks for an undefined one. */
 export function factGap(node: unknown, variables: Variables): string | undefined {
   if (typeof node !== 'object' || node === null) return undefined;
   if (needsWhole(node as Expression, variables))
     return 'the host only has the members of `ansible_facts` and `hostvars` that a task names';
-  return Object.values(node)
+  return Object.values(interfaceIn(node as Expression) ?? node)
     .map((child) => factGap(child, variables))
     .find(Boolean);
 }
