@@ -98,3 +98,9 @@ test("a task can read another host's address on an interface that only its own h
   convert(`tasks: [command: "join {{ ${address} }}"]`);
   expect(resourcesIn(await site())('a').at(-1)?.params.task.calls[0].variables).toHaveProperty('hostvars.b');
 });
+
+test('`changed_when: false` hides a probe from the plan, but not a command without a result', async () => {
+  convert('tasks: [{command: id, register: who, changed_when: false}, {shell: rm -r /srv/aof, changed_when: false}]');
+  const tasks = resourcesIn(await site())('a').slice(-2);
+  expect(tasks.map(({ params }) => params.changesNothing)).toEqual([true, false]);
+});

@@ -100,7 +100,9 @@ ${expressions.map((expression, i) => `- copy: ${copy(`{{ ${expression} }}`, `val
       "{% for user in users %}{{ user.name | wrap }}{% endfor %} {{ lookup('greet', 'bob') }}\n",
     'roles/own/files/app.ini': '[db]\nport = 5432\n',
     'people.csv': 'ann,1\nbob,2\n',
-    'lookup_plugins/greet.py': lookup("return [variables.get('greeting') + ' ' + term for term in terms]"),
+    'lookup_plugins/greet.py': lookup(
+      "return [variables.get('greeting') + ' ' + self._templar.template(term) for term in terms]",
+    ),
   });
   expect(errors).toEqual([]);
   const args = ['-i', 'hosts', '-c', 'local', '-e', 'ansible_python_interpreter={{ansible_playbook_python}}'];

@@ -97,7 +97,10 @@ export class ExactVariables {
             : { changed: false, content, encoding: 'base64', failed: false, source: path },
         ];
       });
-    const ofTasks = allUnavailable(assigned, 'is set by a task, so `hostvars` does not have it');
+    const ofTasks = allUnavailable(
+      assigned,
+      'is set by a task, so `hostvars` does not have it. A task with `run_once` gives its result to all hosts of its play',
+    );
     const facts = () =>
       peer
         ? this.factsOf(peer, ofTasks)

@@ -112,8 +112,9 @@ export class HostTasks {
     const packed = Object.fromEntries(names.map((needed) => [needed, role.packed(needed)]));
     // `changed_when: false` must not hide the edit of a file from the plan.
     const editsFile = task.check === true && /^(copy|template|replace|\w*file)$/.test(spec.module);
-    const changesNothing =
-      READ_ONLY.test(spec.module) || task.readOnly === true || (String(task.changed_when) === 'false' && !editsFile);
+    // Nor must it hide a task whose result nothing keeps, since that can only be there for its effects.
+    const isProbe = String(task.changed_when) === 'false' && !editsFile && !(task.exact && register === undefined);
+    const changesNothing = READ_ONLY.test(spec.module) || task.readOnly === true || isProbe;
     const introduces = [...fresh, ...this.#newFlags.splice(0)];
     runner.addHostTask(
       name,

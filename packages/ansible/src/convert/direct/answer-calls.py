@@ -78,6 +78,14 @@ class Unavailable:
     __getitem__ = __contains__ = __iter__ = __getattr__
 
 
+class Templar(Unavailable):
+    """Older lookups evaluate their terms again, which changes nothing unless they contain Jinja."""
+
+    def template(self, variable, *_, convert_bare=False, **__):
+        is_plain = not convert_bare and not re.search(r"\{[{%#]", str(variable))
+        return variable if is_plain else stop(refused="it evaluates templates by itself")
+
+
 class Variables(Unavailable, Mapping):
     """Asks the site for each variable that a lookup reads."""
 
@@ -133,7 +141,7 @@ def load_lookup(call):
     playbook, role = owner["playbook"], owner.get("role")
     loader = DataLoader()
     loader.set_basedir(playbook)
-    templar = Unavailable()
+    templar = Templar()
     templar.basedir = playbook
     plugin = plugins.lookup_loader.get(call["name"], loader=loader, templar=templar)
     search = [role, os.path.join(role, "tasks"), playbook] if role else [playbook]
