@@ -29,7 +29,7 @@ async function convert(files: Record<string, string>, isDirect = true) {
 const write = (name: string, content: string) => `copy: {dest: "/etc/${name}.txt", content: "${content}"}`;
 const UNCONVERTIBLE = '- {command: hostname, connection: local}';
 
-test.each([true, false])('no file is left out because of its name (direct: %s)', async (isDirect) => {
+test.each([true, false])('no file is omitted because of its name (direct: %s)', async (isDirect) => {
   const resources = await convert(
     {
       'site.yml': `- hosts: web
@@ -98,7 +98,7 @@ test('a task is only refused on a host that would run it', async () => {
   expect(() => resources('server')).toThrow('background');
 });
 
-test('files beside the playbook are found through the variables and loops of enclosing includes', async () => {
+test('files next to the playbook are found through the variables and loops of enclosing includes', async () => {
   const resources = await convert({
     'site.yml': '- {hosts: web, become: true, roles: [{role: people, team: [ann]}, {role: people, team: [bob]}]}',
     'roles/people/tasks/main.yml':

@@ -51,7 +51,7 @@ longTest('applies after the advice to disable another Cassandra and move its dat
 });
 
 longTest('backs up after the advice to scrub a corrupt SSTable', async () => {
-  // A second SSTable with the same rows stands in for another replica.
+  // A second SSTable with the same rows simulates another replica.
   await sh(`nodetool flush app; ls ${DATA}/data/app/t-*/*-Data.db >/root/first`);
   await insertRows(host, 'app.t', ROWS, 'ONE');
   await sh('nodetool flush app; printf damaged | dd of="$(cat /root/first)" bs=1 seek=100 conv=notrunc');

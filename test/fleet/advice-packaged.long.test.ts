@@ -1,5 +1,5 @@
 import { describeAdvice } from './advice/follow.ts';
 import { PACKAGED } from './advice/packaged.ts';
 
-// These rows install packages that conflict with those of the other advice suites.
+// These rows install packages that would break the other advice suites.
 describeAdvice(PACKAGED);

@@ -9,7 +9,7 @@ import { sequence } from './sequence.ts';
 import { parseLiteral } from './templated-types.ts';
 
 type Files = Pick<RoleAssets, 'files' | 'variables' | 'project'> & {
-  /** Where `with_first_found` looks beside the playbook. Default: `files`. */
+  /** The directory next to the playbook that `with_first_found` searches. Default: `files`. */
   readonly folder?: string | undefined;
 };
 
@@ -46,7 +46,7 @@ const withinRole = (path: string): string =>
     .replace(/^(\.\.\/)+/, '')
     .replace(/^(\/roles\/[^/]+\/)?((templates|files|tasks|vars)\/)?/, '');
 
-/** Returns the first of several files that exists in the role, or beside the playbook. */
+/** Returns the first of several files that exists in the role, or next to the playbook. */
 function firstFound(over: unknown, assets: Files, isLegacy: boolean): readonly unknown[] {
   const { files, variables, project, folder: subfolder = 'files' } = assets;
   const options = isDict(over) ? over : isList(over) && isDict(over[0]) ? over[0] : undefined;

@@ -16,7 +16,7 @@ export interface PlayPart {
   readonly shares?: { readonly names: readonly string[]; readonly from: string };
   /** Any failure in it stops all hosts. */
   readonly isFatal?: true;
-  /** The play cannot go on without these hosts. */
+  /** The play cannot continue without these hosts. */
   readonly needs?: readonly string[] | undefined;
 }
 

@@ -43,7 +43,7 @@ function transfers(play: PlayLayout, { host, params, sealed = '' }: PartContext,
     if (shares === undefined) return [];
     const { names, from } = shares;
     const isSender = from === host.name;
-    // A delegate keeps its results apart from those of its own tasks.
+    // A delegate stores delegated results separately, so it must receive them too.
     const hasResults = isSender && all[part - 1]?.delegation === undefined;
     return [
       ...(isSender

@@ -57,7 +57,7 @@ export interface RoleEntry extends Keywords {
   readonly params?: Dict;
   /** The results that the role's tasks register. If `when` is false, they say that their tasks were skipped. */
   readonly registers?: readonly string[];
-  /** Why a direct run could not convert the entry. The plan fails unless the host skips the role. */
+  /** The reason why a direct run could not convert the entry. The plan fails unless the host skips the role. */
   readonly unconverted?: string;
   /** Tags select nothing here, but Ansible runs a role again if they differ. */
   readonly tags?: readonly string[];

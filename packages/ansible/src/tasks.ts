@@ -156,7 +156,7 @@ export class Tasks {
     this.#variables.add(values(), source);
   }
 
-  /** Returns the items of a `with_*` loop, such as `with_dict`. `folder` replaces `files` beside the playbook. */
+  /** Returns the items of a `with_*` loop, such as `with_dict`. `folder` replaces `files` next to the playbook. */
   items(keyword: string, over: unknown, folder?: string): readonly unknown[] {
     const files = { ...this.#role, folder };
     return this.#runner.at(placeOf(this.items), () => itemsFor(keyword, over, files, this.#scopes === undefined));

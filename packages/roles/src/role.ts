@@ -49,7 +49,7 @@ export interface UseOptions {
   /** Overrides the site's `backups`, setting by setting. False declares that this use needs no backups. */
   readonly backups?: UseBackupsInput | false;
   /**
-   * Lets the run go on without a host that fails here, as Ansible does. The run stops once more than `failures` hosts
+   * Lets the run continue without a host that fails here, as Ansible does. The run stops once more than `failures` hosts
    * have failed in the uses with the same `group`. The hosts in `except` block dependents as usual.
    */
   readonly tolerate?: { readonly group: string; readonly failures: number; readonly except?: readonly string[] };

@@ -85,7 +85,7 @@ test('a scan does not count if a server went offline during it', () => {
 test.each([
   ['unknown (Read failed. Insufficient number of drives online)', 'not on all its drives: orders/a (unreadable)'],
   ['offline', 'cannot reach drives'],
-])('a scan tells a corrupt object from an unreachable drive: %s', (state, message) => {
+])('a scan distinguishes a corrupt object from an unreachable drive: %s', (state, message) => {
   const side = { drives: [{ endpoint: 'https://m-2:9000/d', state }] };
   const item = { status: 'success', detail: 'unreadable', type: 'object', name: 'orders/a', before: side, after: side };
   writeFileSync(at('items'), `${JSON.stringify(item)}\n`);

@@ -41,7 +41,7 @@ const rootsOf = (node: TaskNode): readonly TaskNode[] =>
 const isOnlyRoot = (root: TaskNode, node: TaskNode): boolean => rootsOf(node).every((other) => other === root);
 
 /**
- * Returns a function that tells whether a task, block or include may run on only some of a play's hosts.
+ * Returns a function that checks whether a task, block or include may run on only some of a play's hosts.
  * @param variables the variables of each host, and of each file that `vars_files` chooses by host
  */
 export function hostDependence(root: TaskNode, variables: readonly (readonly Dict[])[], flow: VariableFlow) {

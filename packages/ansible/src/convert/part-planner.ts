@@ -7,7 +7,7 @@ import { mayResolveTo } from './names.ts';
 import { metaAction, type PlannerInput, PlayTasks } from './play-tasks.ts';
 import { descendantsOf, type TaskNode } from './task-graph.ts';
 
-/** What a failure in a part means: its host drops out, or all hosts stop. `once` runs only on the first host. */
+/** The effect of a failure in a part: its host drops out, or all hosts stop. `once` runs only on the first host. */
 type Mode = 'plain' | 'fatal' | 'once';
 
 const IN_LOOP = 'its loop is only known during the run';

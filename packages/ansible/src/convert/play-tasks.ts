@@ -30,7 +30,7 @@ const ACTIVE_HOSTS = /^(ansible_play_(hosts|batch)|play_hosts)$/;
 export const metaAction = ({ task }: TaskNode): string | undefined =>
   task?.module === 'meta' ? String(task.given._raw_params).trim() : undefined;
 
-/** Answers a `PartPlanner`'s questions about single tasks. `around` lists the play, roles and blocks around one. */
+/** Inspects single tasks for a `PartPlanner`. `around` lists the play, roles and blocks around one. */
 export class PlayTasks {
   readonly #input: PlannerInput;
 
@@ -64,7 +64,7 @@ export class PlayTasks {
     return filled === undefined ? undefined : !isNo(filled);
   }
 
-  /** Returns the hosts whose dropping out would change what a task does in Ansible, but not in the plan. */
+  /** Returns the hosts whose failure would change a task's effect in Ansible, but not in the plan. */
   hostsNeededBy(node: TaskNode, around: readonly TaskNode[]): readonly string[] {
     const { hosts, plan } = this.#input;
     const names = [...around, node].flatMap(({ entry }) => plan.flow.namesOf(entry));
@@ -97,7 +97,7 @@ export class PlayTasks {
     return lists.flat().includes(undefined) ? undefined : lists;
   }
 
-  /** Groups the children of a block by its sections, and those of an include by file, in the order that hosts choose them. */
+  /** Groups a block's children by section, and an include's by file, in the order in which hosts choose the files. */
   groupsIn(node: TaskNode): readonly (readonly TaskNode[])[] {
     const { entry, task, children } = node;
     const sectionOf = (child: TaskNode) =>

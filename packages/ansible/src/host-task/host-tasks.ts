@@ -33,7 +33,7 @@ export class HostTasks {
   readonly #newFlags: string[] = [];
   /** True if a later play reads this one's results. */
   sharesFacts = false;
-  /** The variables that all hosts get from the one that runs a `run_once` task. */
+  /** The variables that all hosts get from a `run_once` task. */
   sharedResults: readonly string[] = [];
 
   constructor(variables: Variables, runner: TaskRunner, current: Pick<Current<never>, 'role'>) {

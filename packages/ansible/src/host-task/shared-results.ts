@@ -6,7 +6,7 @@ import type { Dict } from '../jinja/values.ts';
 import { Variables } from '../variables.ts';
 import { decode, encodeFacts } from './spec.ts';
 
-// The results of `run_once` tasks reach the other hosts through the controller, which stores what it passes on. They
+// The results of `run_once` tasks reach the other hosts through the controller, which also stores them. They
 // are encrypted with one of the site's secrets, because a result is often a token.
 
 const CIPHER = 'aes-256-gcm';

@@ -20,7 +20,7 @@ export const siteFindingLines = (findings: readonly Finding[]): string =>
     ...new Set(findings.map(({ role, at, what }) => `  ${printable(`${role} ${at}`.trim())}: ${printable(what)}\n`)),
   ].join('');
 
-/** The last clause of a message, if it says how to edit an imported site. */
+/** The last clause of a message, if it explains how to edit an imported site. */
 const SITE_ADVICE =
   /[:.] (?:add|compute|copy|for a|set|use|write) [^:]*(?:\b(?:filters|project|site)\.ts|\bproject\/|\bt\.onHost|TypeScript|`(?:backends|delegations)`|\bthe site\b).*$/i;
 

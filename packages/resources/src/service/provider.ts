@@ -67,7 +67,7 @@ async function commandsFor(host: Host, { params, found }: Change, units: Units):
   const enable =
     params.enabled === undefined || enabledMatches ? [] : [act(params.enabled ? 'enable' : 'disable', id, 'enabled')];
   const action = actionFor(params, unit, await pendingRestarts(host, keyOf(params.name)));
-  // Restarts count towards systemd's start limit too, and one that hits it leaves a healthy service stopped.
+  // Restarts count towards systemd's start limit too, and hitting it leaves a healthy service stopped.
   const resetsLimit = action === 'restart' || (action === 'start' && unit.get('ActiveState') === 'failed');
   const clear = resetsLimit ? [act('reset-failed', name, 'nothing')] : [];
   const isUnmasked = !isMasked(unit);

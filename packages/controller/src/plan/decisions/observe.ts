@@ -33,7 +33,7 @@ export async function observe(
         const asks = Object.entries(await evaluator.ask({ call: 'observe', ...context, host: name }));
         const queries = asks.map(([, ask]) => ask);
         const source = { bundle: evaluator.bundle, use: context.use };
-        // Without an approval, what may be asked depends on the use.
+        // Without an approval, the permitted queries depend on the use.
         const key = JSON.stringify([name, queries, services.unapproved && context.use]);
         const results = await cached(observed, key, () => askMember(services, source, name, queries));
         for (const [i, [observation, ask]] of asks.entries()) {
