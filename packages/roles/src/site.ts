@@ -25,15 +25,7 @@ import { type FindAddress, type NetworksInput, networksOf, validateNetworkNames 
 import { type GivenParameters, parametersOf } from './parameters.ts';
 import { placeOf } from './place.ts';
 import { type RolloutInput, rolloutOf } from './rollout.ts';
-import {
-  type Collected,
-  collect,
-  type HostRef,
-  type KnownRole,
-  type KnownUse,
-  type SiteContext,
-  selectorOf,
-} from './use.ts';
+import { type Collected, collect, type HostRef, type KnownRole, type SiteContext, useDocument } from './use.ts';
 import { type WantsInput, wantsOf } from './wants.ts';
 
 /** A host in a site's `hosts`. */
@@ -182,19 +174,6 @@ const roleDocument = ({ definition, source }: KnownRole) => ({
   ...((definition.recipes ?? definition.backup) && { recipes: recipesOf(definition) }),
   ...(definition.cannot && { cannot: { ...definition.cannot } }),
   ...(definition.kinds && { kinds: definition.kinds.map((kind) => broughtKind(kind, source)) }),
-  source,
-});
-
-const useDocument = ({ name, role, where, params, after, tags, rollout, tolerate, plansLate, source }: KnownUse) => ({
-  use: name,
-  role,
-  select: selectorOf(where),
-  params,
-  after,
-  ...(tags === undefined ? {} : { tags: [...tags] }),
-  ...rolloutOf(rollout, source),
-  ...(tolerate && { tolerate }),
-  ...(plansLate && { plansLate }),
   source,
 });
 

@@ -4,7 +4,7 @@ import type { ErasedDefinition } from './definition.ts';
 import { RoleError } from './error.ts';
 import { addressesTo, type Ref, withInterpolation } from './later.ts';
 import { placeOf } from './place.ts';
-import type { RolloutInput } from './rollout.ts';
+import { type RolloutInput, rolloutOf } from './rollout.ts';
 import { Secret } from './secret.ts';
 
 /** Selects hosts by label. */
@@ -41,7 +41,7 @@ export function label(names: string | Readonly<Record<string, string>>, value = 
   return Object.freeze({ labels: typeof names === 'string' ? { [names]: value } : { ...names } });
 }
 
-export function selectorOf(chosen: Where): Selector {
+function selectorOf(chosen: Where): Selector {
   if ('labels' in chosen) return { by: 'label', labels: { ...chosen.labels } };
   return 'query' in chosen ? { by: 'facts', query: chosen.query } : { by: 'name', hosts: [...chosen] };
 }
@@ -64,6 +64,30 @@ export interface KnownUse {
   readonly plansLate?: boolean | undefined;
   readonly source: Source;
 }
+
+export const useDocument = ({
+  name,
+  role,
+  where,
+  params,
+  after,
+  tags,
+  rollout,
+  tolerate,
+  plansLate,
+  source,
+}: KnownUse) => ({
+  use: name,
+  role,
+  select: selectorOf(where),
+  params,
+  after,
+  ...(tags === undefined ? {} : { tags: [...tags] }),
+  ...rolloutOf(rollout, source),
+  ...(tolerate && { tolerate }),
+  ...(plansLate && { plansLate }),
+  source,
+});
 
 /** Everything that a site's `use` declares, in order. */
 export interface Collected {
