@@ -154,7 +154,7 @@ describe('a cluster member that disconnects after its own work is done', () => {
 describe('a host that disconnects before passing its health check', () => {
   /** Starts a run in which the store on b fails its health check, then disconnects b. */
   async function proving(timeouts: { readonly othersMs: number; readonly lastMs: number }): Promise<RunId> {
-    await bed.begin({ pace: { ...PACE, patience: timeouts, proofMs: 600 } });
+    await bed.begin({ pace: { ...PACE, patience: timeouts, proofMs: 2_500 } });
     bed.agent(b).behaviour.answer = (ask) =>
       ask.ask === 'tcp' ? { is: 'absent', reason: 'nothing listens' } : { is: 'value', value: {} };
     const run = await bed.controller.apply(await bed.controller.plan());
@@ -171,7 +171,7 @@ describe('a host that disconnects before passing its health check', () => {
 
   test('is probed again on reconnecting, even after the health check timeout', async () => {
     const run = await proving({ othersMs: 30_000, lastMs: 30_000 });
-    await new Promise((resolve) => setTimeout(resolve, 900));
+    await new Promise((resolve) => setTimeout(resolve, 3_000));
     bed.agent(b).behaviour.answer = () => ({ is: 'value', value: { connectMs: 1 } });
     await bed.controller.hub.link(b);
     expect(outcomes(await bed.controller.finished(run))).toMatchObject({ 'store@b': 'changed', 'web@a': 'changed' });

@@ -3,6 +3,7 @@
 Reads the input of `answerCalls` as JSON, starts its command, and prints the answers by key. The plugins are the user's
 own code. The guards keep a plan free of side effects and secrets, and are no defence against a hostile plugin.
 """
+import importlib
 import json
 import math
 import os
@@ -12,13 +13,14 @@ import subprocess
 import sys
 from collections.abc import Iterable, Mapping, Set
 
-sys.dont_write_bytecode = True
-
 import jinja2
 from ansible import constants
 from ansible.parsing.dataloader import DataLoader
 from ansible.plugins import loader as plugins
 from ansible.release import __version__
+from ansible.utils.collection_loader import AnsibleCollectionConfig
+
+sys.dont_write_bytecode = True
 
 EFFECTS = {
     "it starts a process": r"subprocess\.|pty\.|os\.(system|exec|fork|spawn|posix_spawn|kill)|_posixsubprocess\.",
@@ -29,6 +31,7 @@ WRITE_FLAGS = os.O_WRONLY | os.O_RDWR | os.O_CREAT | os.O_TRUNC
 SETTINGS = r"_?ANSIBLE_|PYTHON|LC_|LANG|TZ$|TERM$|COLUMNS$"
 
 given = json.load(sys.stdin)
+read_unguarded = type(os.environ).__getitem__
 phase = None  # "load" or "run" while a plugin has control.
 stops = []  # A plugin may catch `Stop`, so the answer comes from here.
 
@@ -57,8 +60,8 @@ def audit(event, args):
             stop(refused=f"it reads {path}, which is outside the project and could hold a secret")
 
 
-def read_environment(environment, name, read=type(os.environ).__getitem__):
-    value = read(environment, name)
+def read_environment(environment, name):
+    value = read_unguarded(environment, name)
     text = os.fsdecode(name)
     if phase == "run" and text not in given["environment"] and not re.match(SETTINGS, text):
         stop(refused=f"it reads the environment variable {text}, which could hold a secret")
@@ -130,8 +133,9 @@ def load_filter(call):
     environment = jinja2.Environment()
     if plugin is None:
         name = call["name"].replace("ansible.builtin.", "")
-        run = lambda args, named, _: environment.call_filter(name, args[0], args[1:], named)
-        return run if name in environment.filters else None
+        if name not in environment.filters:
+            return None
+        return lambda args, named, _: environment.call_filter(name, args[0], args[1:], named)
     context = [Unavailable()] if hasattr(plugin.j2_function, "jinja_pass_arg") else []
     return lambda args, named, _: plugin.j2_function(*context, *args, **named)
 
@@ -191,11 +195,8 @@ def evaluate(text):
 if hasattr(plugins, "init_plugin_loader"):  # Added in 2.15.
     plugins.init_plugin_loader()
 # Importing these starts processes, to find libraries and the machine's address. No plugin must be blamed for that.
-import ansible.plugins.filter.core
-import ansible.plugins.filter.encryption
-import ansible.plugins.lookup
-import ansible.template
-from ansible.utils.collection_loader import AnsibleCollectionConfig
+for module in ("plugins.filter.core", "plugins.filter.encryption", "plugins.lookup", "template"):
+    importlib.import_module(f"ansible.{module}")
 
 owners = given["owners"].values()
 AnsibleCollectionConfig.playbook_paths = list(dict.fromkeys(owner["playbook"] for owner in owners))
