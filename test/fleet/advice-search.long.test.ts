@@ -23,7 +23,7 @@ const setSecret = (input: string) => succeed(fleet, ['secrets', 'set', 'elastic'
 const clusterId = async (): Promise<string> => (await call(host, 'GET', '/_cluster/state/version')).cluster_uuid;
 const keptDocument = async (): Promise<object> => (await call(host, 'GET', '/kept/_doc/1'))._source;
 
-/** Runs the subshell that a message suggests, and answers its prompts. */
+/** Runs the subshell that a message suggests, and replies to its prompts. */
 async function answerPrompts(message: string, ...answers: readonly string[]): Promise<void> {
   const [, command] = /with: (\(\. .*\))/.exec(message) ?? [];
   if (command === undefined) throw new Error(`no command in:\n${message}`);

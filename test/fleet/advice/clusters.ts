@@ -75,14 +75,14 @@ const PATRONI: Subject = {
       expected: '7',
     },
     elsewhere({
-      advice: 'leave out a host with a hand-made Patroni',
+      advice: 'omit a host with a hand-made Patroni',
       provoke: 'cp /bin/sleep /root/patroni; systemd-run --unit=by-hand /root/patroni infinity',
       says: 'Create the cluster on other hosts',
       probe: 'systemctl is-active by-hand',
       expected: 'active',
     }),
     elsewhere({
-      advice: 'leave out a member of another cluster',
+      advice: 'omit a member of another cluster',
       provoke: "mkdir /etc/patroni; echo 'scope: other' >/etc/patroni/config.yml",
       says: 'it has another Patroni cluster. Choose another host',
       probe: 'cat /etc/patroni/config.yml',

@@ -3,7 +3,7 @@ import type { Subject } from './row.ts';
 
 const versionsOf = (name: string): string => `rpm -q --qf '%{VERSION} ' ${name}`;
 const rpmFile = (name: string): string => `/srv/rpm/lab/noarch/${name}-1.el9.noarch.rpm`;
-/** A rebuild renames the directory, which an overlay allows only for one that was created on the host. */
+/** A rebuild renames the directory, which an overlay allows only if it was created on the host. */
 const MAKE_RENAMEABLE = 'cd /var/lib; cp -a rpm rpm.new; rm -r rpm; mv rpm.new rpm';
 const ZERO_NEWEST_HEADER = `python3 -c "import sqlite3
 with sqlite3.connect('/var/lib/rpm/rpmdb.sqlite') as db:
