@@ -97,3 +97,13 @@ test.each([
   await apply(host, 'kernelModule', BLACKLISTED);
   expect(await warningsOf(host, 'kernelModule', BLACKLISTED)).toEqual(expected);
 });
+
+test.each([
+  ['ro module_blacklist=w,x quiet', 0],
+  ['module_blacklist=xy', 1],
+])('with the kernel command line "%s", has %d warnings about a module that can be loaded', async (line, count) => {
+  const commands = [{ argv: ['modprobe', '--show-depends', '--', 'x'], stdout: 'insmod /lib/modules/6/x.ko' }];
+  const host = hostWith({ commands, files: { '/proc/cmdline': `${line}\n` } });
+  await apply(host, 'kernelModule', BLACKLISTED);
+  expect(await warningsOf(host, 'kernelModule', BLACKLISTED)).toHaveLength(count);
+});

@@ -42,11 +42,14 @@ async function loadableWarnings(host: Host, params: KernelModuleParams): Promise
   if ((await textOf(host, optionsPath(params))) !== optionsText(params)) return [];
   const { stdout } = await host.query(['modprobe', '--show-depends', '--', params.name]);
   if (!/^insmod /m.test(stdout) || /^install /m.test(stdout)) return [];
+  // The kernel compares these names as they are, so one with a "-" has no effect.
+  const [, names] = /^(?:.*\s)?module[_-]blacklist=(\S+)/.exec((await textOf(host, '/proc/cmdline')) ?? '') ?? [];
+  if (names?.split(',').includes(kernelName(params.name))) return [];
   return [
     diagnostic(
       'setting_not_in_effect',
       `${params.name} has soft dependencies, so it can still be loaded by name or as a dependency`,
-      'if it must never load, add it to `module_blacklist` on the kernel command line',
+      `if it must never load, add ${kernelName(params.name)} to \`module_blacklist\` on the kernel command line`,
     ),
   ];
 }
