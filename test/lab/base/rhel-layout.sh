@@ -51,6 +51,7 @@ if [ -f /etc/selinux/config ]; then
     echo "(allow $service self (process (execmem))) (allow $service init_t (system (all)))"
     echo "(allow $service file_type (service (all))) (allow $service init_t (service (all)))"
     echo "(allow $service security_t (security (all))) (allow domain $service (dbus (send_msg)))"
+    echo "(allow $service modules_object_t (system (module_load)))"
     # The guest agent stands in for root's unconfined shell.
     echo "(allow initrc_t self (process (execmem)))"
   } >/tmp/rhel.cil
