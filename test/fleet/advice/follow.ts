@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { attachDisk, type LoopDisk } from '../../lab/host/loop.ts';
 import { runScript } from '../contract/host.ts';
-import { type Fleet, type FleetOptions, out, startFleet } from '../harness/fleet.ts';
+import { type Fleet, type FleetOptions, out, startFleet, until } from '../harness/fleet.ts';
 import { failureOf, LONG_MS, longTest, outputOf, runIn } from '../harness/one-role.ts';
 import { installQuietly } from '../harness/web-services.ts';
 import { commandIn, type Declared, DISK, HOST, type Row, type Step, type Subject, siteText } from './row.ts';
@@ -56,6 +56,9 @@ export function describeAdvice(subjects: readonly Subject[], options: Partial<Fl
     const cachedPackages = [...new Set(subjects.flatMap(({ packages = [], cached = [] }) => [...packages, ...cached]))];
     // Debian 13 is the first release with Compose 2.
     fleet = await startFleet({ hosts: [HOST], suite: 'trixie', cachedPackages, ...options });
+    await until('it has reported its facts', async () => (await fleet.cli(['facts', HOST])).exitCode === 0);
+    // A virtual machine comes with blank disks.
+    if (options.vm) return;
     disk = await attachDisk(host(), 64 * 1024 ** 2);
     await out(host(), 'ln', '-s', disk.device, DISK);
   }, LONG_MS);
