@@ -154,7 +154,8 @@ function recreate(context: Context, kind: 'restore' | 'drill', noReturn?: string
   const { members, use, decided } = context;
   const from = incomingDescription(context);
   const [running] = decided.adopts ?? [];
-  if (running !== undefined) refuse(`${running} already runs a server, and a ${kind} needs hosts without data`);
+  if (running !== undefined)
+    refuse(`${running} already runs a server, and a ${kind} needs hosts without data. Use other hosts`);
   const [reinstalled] = Object.keys(decided.reinstalled ?? {});
   if (reinstalled !== undefined) {
     refuse(
