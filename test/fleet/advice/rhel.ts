@@ -77,6 +77,27 @@ const DNF: Subject = {
   ],
 };
 
+/** With the package that requires them, they exceed the limit of a transaction by one. */
+const PARTS = Array.from({ length: 1500 }, (_, index) => `part${index}`);
+const WHOLE = `Name: whole\nVersion: 1\nRelease: 1\nSummary: -\nLicense: MIT\nBuildArch: noarch
+${PARTS.map((name) => `Requires: ${name}\n`).join('')}%description\n%files
+${PARTS.map((name) => `%package -n ${name}\nSummary: -\n%description -n ${name}\n%files -n ${name}\n`).join('')}`;
+
+const LARGE_TRANSACTION: Subject = {
+  name: 'large-transaction',
+  prepare: (host) => offerRpms(host, [WHOLE]),
+  rows: [
+    {
+      advice: 'run dnf for too many packages',
+      site: "sdk.pkg('whole')",
+      says: 'Run dnf on the host for a change of this size',
+      follow: 'dnf -y install whole >/dev/null',
+      probe: "rpm -qa whole 'part[0-9]*' | wc -l",
+      expected: '1501',
+    },
+  ],
+};
+
 /** The repository's signing key, which is generated on the host. */
 let key = '';
 const signed = (): string =>
@@ -171,4 +192,4 @@ const BASE: Subject = {
   ],
 };
 
-export const RHEL: readonly Subject[] = [DNF, REPOSITORY, FIREWALLD, BASE];
+export const RHEL: readonly Subject[] = [DNF, REPOSITORY, FIREWALLD, BASE, LARGE_TRANSACTION];
