@@ -16,11 +16,11 @@ if [ -n "$time" ]; then
 fi
 if [ -n "$archive" ]; then
   [ ! -e "$repository/backup/$use" ] || [ -e "$data.restoring" ] ||
-    die "This host has its own backups. Restore without --from, or move $repository away."
+    die "This host has its own backups. Restore without --from, or stop PostgreSQL and move $repository away."
 elif [ -e "$config" ] && [ "$(sed -n '/^# Repository: /p' "$config")" != "$header" ]; then
   die "This host is set up for another backup repository. Apply the site first, or restore on a blank host."
 elif [ -e "$config" ] && [ -z "$header" ]; then
   first=$(pgbackrest --config="$config" --stanza="$use" --output=json info | grep -oE '"stop":[0-9]+' | sed -n '1s/.*://p') ||
-    die 'There is no backup yet.'
+    die 'There is no backup yet. If the repository is on another disk, mount that disk.'
   [ -z "$time" ] || [ "$seconds" -gt "$first" ] || die "The oldest backup is from $(date -u -d "@$first" +%FT%TZ)."
 fi

@@ -128,6 +128,7 @@ restore() {
   if [ -n "$2" ]; then unpack_copy "$2" "$3"; fi
   reclaim_repository
   choose_backup "$1"
+  check_tablespace_access
   recovery_options "$1"
   save_manifest "$1"
   read_replaced

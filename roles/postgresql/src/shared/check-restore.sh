@@ -162,9 +162,16 @@ check_links() {
   [ -n "$tablespaces" ] || return 0
   while read -r path; do
     [ -z "$(compgen -G "$path/PG_${version}_*/*")" ] || die "The backup has a tablespace in $path, which is not empty. Move its contents away."
-    [ ! -e "$data/PG_VERSION" ] || as_postgres test -w "$(existing_part "$path")" ||
-      die "The backup has a tablespace in $path. Create that directory for the user postgres."
   done <<<"$tablespaces"
+  # A blank host has no user postgres yet.
+  [ ! -e "$data/PG_VERSION" ] || check_tablespace_access
+}
+
+check_tablespace_access() {
+  local path
+  while read -r path; do
+    as_postgres test -w "$(existing_part "$path")" || die "The backup has a tablespace in $path. Create that directory for the user postgres."
+  done < <(linked_in_backup 'pg_tblspc/[0-9]+')
 }
 
 # Prints the mount points that the data was on at this host's last backup.
