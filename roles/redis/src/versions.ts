@@ -125,6 +125,6 @@ export function requireVersion(engine: Engine, { primarySeries }: VersionDecisio
       ...limits,
       ...(primarySeries === undefined ? [] : [primarySeries]),
     ],
-    hint: `This role supports ${supportedVersions(engine)}. A new member must not be older than the primary.`,
+    hint: `This role supports ${supportedVersions(engine)}. A new member must not be older than the primary. Install such a version on the host, then apply again.`,
   });
 }
