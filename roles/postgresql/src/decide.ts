@@ -120,6 +120,9 @@ export function decide(situation: Situation, answer: Answered<Found> | undefined
   refuseConflicts(situation);
   refuseOtherArchiving(situation);
   const found = answer.value;
+  const [unreadable] = linesOf(found, 'unreadable');
+  if (unreadable !== undefined)
+    refuse(`pg_lsclusters failed on ${host.name}: ${unreadable.join(' ').trim()}. Correct that on the host first`);
   const [foreign] = linesOf(found, 'foreign');
   if (foreign !== undefined)
     refuse(

@@ -19,7 +19,10 @@ describe_data() {
 
 declare -A known=()
 if command -v pg_lsclusters >/dev/null; then
-  clusters=$(pg_lsclusters --no-header) || exit 1
+  if ! clusters=$(pg_lsclusters --no-header); then
+    echo "unreadable $(pg_lsclusters 2>&1 >/dev/null | paste -sd ' ')"
+    exit 0
+  fi
   while read -r version name port status _ data _; do
     [ -n "$version" ] || continue
     known[$(readlink -m "$data")]=yes
