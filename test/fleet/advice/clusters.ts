@@ -38,7 +38,7 @@ const ETCD: Subject = {
   ],
 };
 
-const patroni = (more = '', members = MEMBERS) =>
+export const patroni = (more = '', members = MEMBERS) =>
   on(
     members,
     `{ ...{ version: 15, tune: false, etcd: { endpoints: [\`https://\${host('h1').address}:2379\`] } }, ${more} }`,

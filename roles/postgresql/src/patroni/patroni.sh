@@ -161,6 +161,8 @@ write_access() {
         AND privilege_type IN ('INSERT', 'UPDATE', 'DELETE')" "service=$use dbname=$2"
 }
 
+has_backup() { has_stanza && [ -n "$(newest stop)" ]; }
+
 # usage: backup TYPE [OPTION…]
 backup() {
   local recovering
@@ -225,7 +227,8 @@ case $task in
   may-back-up) [ ! -e "$data/standby.signal" ] || exit 10 ;;
   # The members share the repository, so only the primary lists it.
   list-copies) [ -e "$data/standby.signal" ] || list_copies ;;
-  has-backup) has_stanza && [ -n "$(newest stop)" ] ;;
+  has-backup) has_backup ;;
+  needs-no-backup) [ -e "$data/standby.signal" ] || has_backup ;;
   check-restore) check_restore "$@" ;;
   archive) archive_everything "$@" ;;
   set-aside) set_aside ;;

@@ -58,19 +58,17 @@ function jobs(member: Member): readonly Job[] {
     ],
   });
   if (!hasBackups(member)) return [settings];
-  const done = ask.command(task(member, 'has-backup'), {
-    ...QUERY,
-    until: ({ exitCode }) => exitCode === 0 || `this member sees no backup. All members must share the repository`,
-  });
   const run = [takeFirstBackup(member, task(member, 'first-backup'))];
-  // The primary goes first. The others then prove that they see its backup, as they must after a failover.
-  const names = replicasFirst(
-    peers.map(({ name }) => name),
-    member.decided.primary ?? member.decided.creator ?? '',
-  ).toReversed();
+  const onEachMember = (name: string, probe: string, reason: string): readonly Job[] => {
+    const done = ask.command(task(member, probe), { ...QUERY, until: ({ exitCode }) => exitCode === 0 || reason });
+    return peers.map(({ name: host }, i) => check(`${name}-${i + 1}`, { on: { host }, lock: 'heavy', done, run }));
+  };
   return [
     settings,
-    ...names.map((host, index) => check(`backup-${index + 1}`, { on: { host }, lock: 'heavy', done, run })),
+    // The plan cannot know which member is the primary by now, because a restart hands over.
+    ...onEachMember('first-backup', 'needs-no-backup', 'the primary has no backup'),
+    // Every member must see that backup after a failover.
+    ...onEachMember('backup', 'has-backup', 'this member sees no backup. All members must share the repository'),
   ];
 }
 
