@@ -18,7 +18,7 @@ import {
 } from '../facts/index.ts';
 import { answerAsk } from '../facts/probes/index.ts';
 import { readSourcePackages } from '../facts/source-packages.ts';
-import { watchLists, watchPackages } from '../facts/watch.ts';
+import { watchLists, watchMachine, watchPackages } from '../facts/watch.ts';
 import { openHost } from '../host/index.ts';
 import { TUNNEL_URL } from '../layout.ts';
 import { type Log, logTo } from '../log.ts';
@@ -29,7 +29,7 @@ import { acquireInstanceLock } from './instance-lock.ts';
 import { releaseMemoryWhenIdle } from './release-memory.ts';
 import { startWatchdogPings } from './watchdog.ts';
 
-/** How often to poll for changes that trigger no notification, such as a newly mounted disk, and to send `usage`. */
+/** How often to poll for changes that trigger no notification, such as a stopped service, and to send `usage`. */
 const FACTS_POLL_MS = 3_600_000;
 
 /**
@@ -73,7 +73,7 @@ export async function run(): Promise<void> {
   });
   stopOnSignal(agent, log);
   startWatchdogPings(log);
-  for (const watch of [watchPackages, watchLists]) watch(() => void agent.gather());
+  for (const watch of [watchPackages, watchLists, watchMachine]) watch(() => void agent.gather());
   setInterval(() => void agent.gather(true), jittered(FACTS_POLL_MS, Math.random)).unref();
   // This takes seconds, so it runs in a child process and only once per boot.
   for await (const result of hardwareAttempts(inventory)) {

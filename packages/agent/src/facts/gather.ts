@@ -7,6 +7,7 @@ import { readDisks, withAllDisks } from './disks.ts';
 import { group } from './group.ts';
 import { readKernel } from './kernel.ts';
 import { readMem } from './mem.ts';
+import { mountTable } from './mount-table.ts';
 import { readMounts } from './mounts.ts';
 import { readHostname, readNet } from './net.ts';
 import { readOs } from './os.ts';
@@ -53,6 +54,14 @@ export async function gatherFacts(options: GatherOptions = {}): Promise<Facts> {
     hardware: withAllDisks(options.hardware ?? { unknown: 'not gathered yet' }, disks),
     usage,
   };
+}
+
+/** Returns text that changes with the host's name, processors, memory, disks, mounts and addresses. Never throws. */
+export async function machineFingerprint(options: GatherOptions = {}): Promise<string> {
+  // The sizes of mounts are left out, because polling a hung disk would use up Node's thread pool.
+  const readers = [readHostname, readCpu, readMem, readDisks, mountTable, readNet];
+  const readAll = (source: FactSource) => Promise.all(readers.map((read) => group<unknown>(() => read(source))));
+  return JSON.stringify(await group(() => readAll(sourceFrom(options))));
 }
 
 function hostnameOf(source: FactSource): string {

@@ -1,6 +1,7 @@
 import { watch } from 'node:fs';
 import { isRhel } from '../host/family.ts';
 import { DNF_CACHE } from './dnf-updates.ts';
+import { type GatherOptions, machineFingerprint } from './gather.ts';
 import { RPM_DATABASES, RPM_DIRECTORY } from './rpm.ts';
 
 /** Debounce delay. apt writes many times in a row. */
@@ -23,6 +24,19 @@ export const watchLists = (
   watchDirectory(onChange, directory, debounceMs, (file) =>
     directory === DNF_CACHE ? /\.solvx?$/.test(file) : file.includes('_'),
   );
+
+const MACHINE_POLL_MS = 5_000;
+
+/** Calls back after `machineFingerprint` changes. It polls, because Node gets no events for these changes. */
+export function watchMachine(onChange: () => void, options: GatherOptions = {}, pollMs = MACHINE_POLL_MS): () => void {
+  let last = machineFingerprint(options);
+  const timer = setInterval(async () => {
+    const before = last;
+    last = machineFingerprint(options);
+    if ((await last) !== (await before)) onChange();
+  }, pollMs).unref();
+  return () => clearInterval(timer);
+}
 
 function watchDirectory(
   onChange: () => void,
