@@ -160,6 +160,17 @@ ${tasks.join('\n')}
   expect(existsSync(trace)).toBe(false);
 });
 
+test.each(['1 | to_json', "[1] | map('to_json') | join"])('refuses %s if a role replaces that filter', (expression) => {
+  const files = (used: string) => ({
+    'site.yml': `- {hosts: web, roles: [own], tasks: [{copy: {content: "{{ ${used} }}", dest: /a}}]}`,
+    'roles/own/tasks/main.yml': '[]',
+    'roles/own/filter_plugins/own.py': FILTERS.replace("'half'", "'to_json'"),
+  });
+  expect(() => convert(files(expression))).toThrow('the filter to_json has the name of a built-in one');
+  rmSync(join(root, 'out'), { recursive: true });
+  expect(convert(files('1 | ansible.builtin.to_json')).plugins).toBeUndefined();
+});
+
 test('Ansible is not asked if a playbook only has filters and lookups that we have', () => {
   const task = `{shell: "echo {{ lookup('vars', 'name') | upper }} | sort"}`;
   expect(convert({ 'site.yml': `- {hosts: web, vars: {name: a}, tasks: [${task}]}` }).plugins).toBeUndefined();

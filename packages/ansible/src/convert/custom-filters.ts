@@ -1,16 +1,18 @@
-import { writeFileSync } from 'node:fs';
-import { join, resolve } from 'node:path';
-import { foreignFilterOf, missingFiltersIn } from '../jinja/index.ts';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join, relative, resolve } from 'node:path';
+import { filterOf, foreignFilterOf, hasFilter, missingFiltersIn } from '../jinja/index.ts';
 import { inTexts, lookupsIn, nodesIn } from '../jinja/names.ts';
 import { isForeignLookup } from '../lookups.ts';
 import { Code } from './code.ts';
 import type { PluginPlaces } from './direct/answer-calls.ts';
 import { key, literal } from './expression.ts';
+import type { LoadedProject } from './load-project.ts';
 import { NO_OP_MODULES } from './module-categories.ts';
 import type { ProjectTasks } from './plan-host-tasks.ts';
 import type { ProjectRole } from './project-roles.ts';
 import type { ReadPlay } from './read-play.ts';
 import type { Finding } from './report.ts';
+import { filesBelow } from './role-folder.ts';
 import { conditionsIn, inTemplatesOf, type TaskNode } from './task-graph.ts';
 
 type Find = (parsed: unknown) => readonly string[];
@@ -41,6 +43,47 @@ export function missingFilters(tasks: ProjectTasks, roleOf: (node: TaskNode) => 
   return found;
 }
 
+/** Like `inTask`, but also covers the keywords that judge a task's result. */
+function anywhereIn(node: TaskNode, tasks: ProjectTasks, find: Find): readonly string[] {
+  const { name: _, block: __, ...entry } = node.entry;
+  const results = ['changed_when', 'failed_when', 'until'].flatMap((keyword) => entry[keyword] ?? []);
+  return [...inTexts([entry, results.map((condition) => `{{ ${condition} }}`)], find), ...inTask(node, tasks, find)];
+}
+
+/** Matches the keys of the dictionary that a plugin's `filters` method returns, as `'name': …` or `dict(name=…)`. */
+const DEFINED_FILTER = /['"](\w+)['"]\s*:|[(,]\s*(\w+)\s*=/g;
+
+function filtersDefinedIn(path: string): readonly string[] {
+  const [, method = ''] = /def filters\(.*\n((?:[ \t].*\n?|\r?\n)*)/.exec(readFileSync(path, 'utf8')) ?? [];
+  return [...method.matchAll(DEFINED_FILTER)].map(([, quoted, bare]) => quoted ?? bare ?? '');
+}
+
+/** Ansible prefers a project's filter to a built-in one of the same name, whereas we would run the built-in one. */
+export function shadowedFilters(
+  tasks: ProjectTasks,
+  project: LoadedProject,
+  folder: string,
+  roles: readonly ProjectRole[],
+): readonly Finding[] {
+  const owners = [...project.plays.map(({ directory }) => directory), ...roles.map((role) => role.folder.folder)];
+  const configured = project.settings.find(({ name }) => name === 'DEFAULT_FILTER_PLUGIN_PATH')?.value ?? [];
+  const directories = [...owners.map((owner) => join(owner, 'filter_plugins')), ...[configured].flat().map(String)];
+  const paths = [...new Set(directories.map((directory) => resolve(folder, directory)))]
+    .flatMap((directory) => filesBelow(directory).map((file) => join(directory, file)))
+    .filter((path) => path.endsWith('.py'));
+  const applied: Find = (parsed) => nodesIn(parsed).flatMap((node) => filterOf(node)?.[0] ?? []);
+  const isUsed = (name: string) => tasks.graph.nodes.some((node) => anywhereIn(node, tasks, applied).includes(name));
+  return paths.flatMap((path) =>
+    filtersDefinedIn(path)
+      .filter((name) => hasFilter(name) && isUsed(name))
+      .map((name) => ({
+        role: 'site',
+        at: relative(folder, path),
+        what: `the filter ${name} has the name of a built-in one: rename it, or delete it to use the built-in one`,
+      })),
+  );
+}
+
 const foreignIn: Find = (parsed) =>
   nodesIn(parsed).flatMap((node) => {
     const [call] = 'is' in node && node.is === 'call' ? lookupsIn(node) : [];
@@ -56,12 +99,7 @@ export function pluginPlaces(
   plays: readonly { readonly name: string; readonly play: ReadPlay }[],
   roles: readonly ProjectRole[],
 ): PluginPlaces | undefined {
-  const isNeeded = (node: TaskNode) => {
-    const { name: _, block: __, ...entry } = node.entry;
-    const results = ['changed_when', 'failed_when', 'until'].flatMap((keyword) => entry[keyword] ?? []);
-    const own = inTexts([entry, results.map((condition) => `{{ ${condition} }}`)], foreignIn);
-    return own.length > 0 || inTask(node, tasks, foreignIn).length > 0;
-  };
+  const isNeeded = (node: TaskNode) => anywhereIn(node, tasks, foreignIn).length > 0;
   if (!tasks.plan.isExact || !tasks.graph.nodes.some(isNeeded)) return undefined;
   const owners = [
     ...plays.map(({ name, play }) => [name, { playbook: resolve(project, play.loaded.directory) }]),

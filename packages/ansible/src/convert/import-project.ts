@@ -4,7 +4,7 @@ import type { Dict } from '../jinja/values.ts';
 import { checkParsing, checkSettings, checkVariableFiles, onlyHasPassingChecks } from './check-project.ts';
 import { checkValues } from './check-values.ts';
 import type { Usage } from './context.ts';
-import { missingFilters, pluginPlaces, writeFilters } from './custom-filters.ts';
+import { missingFilters, pluginPlaces, shadowedFilters, writeFilters } from './custom-filters.ts';
 import { describePlay } from './direct/describe-play.ts';
 import { convertInto, type ImportedRole, type ImportOptions } from './import-role.ts';
 import { type AnsibleCall, type LoadedProject, loadProject } from './load-project.ts';
@@ -101,6 +101,7 @@ class ProjectImport {
     this.#differences.push(...checkVariableFiles(project, options.folder), ...parsing.differences);
     this.#differences.push(...replacePasswordLookups(project, this.#readPlays, this.#roles, this.#secrets));
     this.#tasks = selectTasks(project, this.#readPlays, this.#roles);
+    this.#left.push(...shadowedFilters(this.#tasks, project, options.folder, this.#roles.all));
     this.#parts = new PlayParts(project, this.#roles, this.#tasks);
     const recorder = new LookupRecorder(this.#secrets.newPasswords, !!project.direct);
     this.#localReads = readsOfProject(project, this.#roles, this.#tasks, options, recorder);

@@ -51,14 +51,19 @@ export function missingFiltersIn(node: unknown): readonly string[] {
   return isAvailable ? inside : [call.name, ...inside];
 }
 
-/** Returns the name of the filter that a node applies, directly or through `map`, if only Ansible has it. */
-export function foreignFilterOf(node: object): string | undefined {
+/** Returns the filter that a node applies, directly or through `map`, and its first argument if that is a literal. */
+export function filterOf(node: object): readonly [name: string, argument: unknown] | undefined {
   // The filters of a block have no `is`.
   if ('is' in node ? node.is !== 'filter' : !('args' in node && 'line' in node)) return undefined;
   const { name, fullName = name, args } = node as FilterCall;
   const [first, second] = args.positional.map((argument) => (argument.is === 'literal' ? argument.value : undefined));
-  const [applied, argument] = name === 'map' && typeof first === 'string' ? [first, second] : [fullName, first];
-  return isForeign(applied, argument, filters) ? applied : undefined;
+  return name === 'map' && typeof first === 'string' ? [first, second] : [fullName, first];
+}
+
+/** Returns the name of the filter that a node applies, if only Ansible has it. */
+export function foreignFilterOf(node: object): string | undefined {
+  const [name, argument] = filterOf(node) ?? [];
+  return name !== undefined && isForeign(name, argument, filters) ? name : undefined;
 }
 
 /** Returns an error message for each call of a built-in filter or test with an argument that we lack. */
