@@ -98,6 +98,28 @@ const LARGE_TRANSACTION: Subject = {
   ],
 };
 
+/** The refusal comes after ten minutes. */
+const LOCK: Subject = {
+  name: 'lock',
+  prepare: (host) =>
+    offerRpms(host, [
+      { name: 'slow', version: '1', post: 'touch /root/locked; cat /root/proceed' },
+      { name: 'waiting', version: '1' },
+    ]),
+  rows: [
+    {
+      advice: 'wait for another dnf',
+      provoke: `mkfifo /root/proceed; systemd-run --unit=slow dnf -y install slow
+        until [ -e /root/locked ]; do systemctl is-active -q slow; sleep 1; done`,
+      site: "sdk.pkg('waiting')",
+      says: 'another program is using dnf',
+      follow: 'echo >/root/proceed; while systemctl is-active -q slow; do sleep 1; done',
+      probe: "rpm -q --qf '%{NAME} ' slow waiting",
+      expected: 'slow waiting',
+    },
+  ],
+};
+
 /** The repository's signing key, which is generated on the host. */
 let key = '';
 const signed = (): string =>
@@ -192,4 +214,4 @@ const BASE: Subject = {
   ],
 };
 
-export const RHEL: readonly Subject[] = [DNF, REPOSITORY, FIREWALLD, BASE, LARGE_TRANSACTION];
+export const RHEL: readonly Subject[] = [DNF, REPOSITORY, FIREWALLD, BASE, LARGE_TRANSACTION, LOCK];
