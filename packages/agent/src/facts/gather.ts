@@ -8,7 +8,7 @@ import { group } from './group.ts';
 import { readKernel } from './kernel.ts';
 import { readMem } from './mem.ts';
 import { mountTable } from './mount-table.ts';
-import { readMounts } from './mounts.ts';
+import { isMeasured, readMounts } from './mounts.ts';
 import { readHostname, readNet } from './net.ts';
 import { readOs } from './os.ts';
 import { readPackages } from './packages.ts';
@@ -56,10 +56,18 @@ export async function gatherFacts(options: GatherOptions = {}): Promise<Facts> {
   };
 }
 
-/** Returns text that changes with the host's name, processors, memory, disks, mounts and addresses. Never throws. */
+/**
+ * Returns text that changes with the host's name, processors, memory, disks, mounts and addresses. Never throws, but
+ * waits for as long as a disk hangs.
+ */
 export async function machineFingerprint(options: GatherOptions = {}): Promise<string> {
-  // The sizes of mounts are left out, because polling a hung disk would use up Node's thread pool.
-  const readers = [readHostname, readCpu, readMem, readDisks, mountTable, readNet];
+  const mountSizes = (source: FactSource) =>
+    Promise.all(
+      mountTable(source)
+        .filter(isMeasured)
+        .map(({ path }) => group(async () => (await source.room(path)).size)),
+    );
+  const readers = [readHostname, readCpu, readMem, readDisks, mountTable, mountSizes, readNet];
   const readAll = (source: FactSource) => Promise.all(readers.map((read) => group<unknown>(() => read(source))));
   return JSON.stringify(await group(() => readAll(sourceFrom(options))));
 }

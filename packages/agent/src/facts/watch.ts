@@ -30,10 +30,15 @@ const MACHINE_POLL_MS = 5_000;
 /** Calls back after `machineFingerprint` changes. It polls, because Node gets no events for these changes. */
 export function watchMachine(onChange: () => void, options: GatherOptions = {}, pollMs = MACHINE_POLL_MS): () => void {
   let last = machineFingerprint(options);
+  let isPolling = false;
   const timer = setInterval(async () => {
-    const before = last;
+    // Each poll of a hung disk would block another of Node's few threads.
+    if (isPolling) return;
+    isPolling = true;
+    const before = await last;
     last = machineFingerprint(options);
-    if ((await last) !== (await before)) onChange();
+    if ((await last) !== before) onChange();
+    isPolling = false;
   }, pollMs).unref();
   return () => clearInterval(timer);
 }
