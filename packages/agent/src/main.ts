@@ -9,6 +9,7 @@ const SUBCOMMANDS: Readonly<Record<string, (words: readonly string[]) => Promise
   // An older agent starts its runners from the current bundle, even while it is being replaced.
   step: async ([directory = '']) => (await import('./host/runner/index.ts')).runStep(directory),
   artifact: async () => (await import('./commands/artifact.ts')).artifact(),
+  certificate: async (args) => (await import('./commands/certificate.ts')).certificate(args),
   simulate: async () => (await import('./commands/simulate.ts')).simulateIsolated(),
   'simulate-inside': async () => (await import('./commands/simulate.ts')).simulateInside(),
   discover: async (args) => (await import('./commands/discover.ts')).discover(args),

@@ -13,7 +13,7 @@ export interface WrongPort {
 }
 
 /** Returns the SNI name to request. A wildcard is replaced with a name that it matches. */
-const serverNameOf = (certificate: X509Certificate): string | undefined =>
+export const serverNameOf = (certificate: X509Certificate): string | undefined =>
   namesIn(certificate)
     .find((name) => isIP(name) === 0)
     ?.replace(/^\*\./, 'www.');

@@ -4,7 +4,7 @@ import type { CertificateParams } from './resource.ts';
 
 /** The functions that agents and the controller need to renew a declared certificate. */
 export { dayOf } from './inspect.ts';
-export { type WrongPort, wrongPorts } from './ports.ts';
+export { serverNameOf, type WrongPort, wrongPorts } from './ports.ts';
 export { renewalTime } from './renewal-time.ts';
 export type { CertificateParams } from './resource.ts';
 export { signed, wrongAuthority } from './sign.ts';
