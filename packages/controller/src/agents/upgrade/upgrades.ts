@@ -20,6 +20,8 @@ const INSTALL_TIMEOUT_MS = 900_000;
 /** By this time the watchdog has restored the old agent. */
 const ROLLBACK_TIMEOUT_MS = 170_000;
 const COMMAND_TIMEOUT_MS = 15_000;
+/** The removal may have to copy Node. */
+const REMOVE_TIMEOUT_MS = 120_000;
 const PAUSE_MS = 1_000;
 
 /** Exit codes of `confirm.sh`. */
@@ -81,7 +83,7 @@ export class AgentUpgrades {
    * @throws ControllerError if the removal fails or the host doesn't respond
    */
   async remove(host: HostName, caller: Caller): Promise<void> {
-    const { exitCode, lastLine } = await this.#exec(host, ['sh', '-c', REMOVE], COMMAND_TIMEOUT_MS, caller);
+    const { exitCode, lastLine } = await this.#exec(host, ['sh', '-c', REMOVE], REMOVE_TIMEOUT_MS, caller);
     if (exitCode === 0) return;
     throw new ControllerError('not_removed', `could not remove the agent from ${host}: ${lastLine || 'no response'}`, {
       hint: `if the host no longer exists, run: controller hosts revoke ${host}`,
