@@ -32,7 +32,10 @@ test('removing a host deletes all Rolecall files but keeps user files', async ()
   await host.exec(['sh', '-c', 'mkdir -p /etc/rolecall/facts.d && echo 1 >/etc/rolecall/facts.d/mine.json']);
   await until('it is connected', async () => /^up-2 +connected/m.test((await upgrades.fleet.cli(['hosts'])).stdout));
   const removed = await upgrades.fleet.cli(['hosts', 'remove', 'up-2', '-y']);
-  expect(removed).toMatchObject({ exitCode: 0, stdout: 'uninstalled the agent from up-2\n' });
+  expect([removed.exitCode, removed.stdout.slice(removed.stdout.indexOf('Stays'))]).toEqual([
+    0,
+    'Stays on up-2:\n  Other files and directories:\n    /etc/rolecall/facts.d\nuninstalled the agent from up-2\n',
+  ]);
   const find = ['find', '/', '-xdev', '-path', '/tmp', '-prune', '-o', '-name', '*rolecall*', '-print'];
   await until('nothing is left', async () => (await host.exec(find)).stdout === '/etc/rolecall\n');
   expect((await host.exec(['find', '/etc/rolecall', '-type', 'f'])).stdout).toBe('/etc/rolecall/facts.d/mine.json\n');

@@ -7,7 +7,7 @@ const NO_TERMINAL_MESSAGES = {
   apply: { before: 'changes hosts', hint: 'review the plan, then add -y' },
   prune: { before: 'changes anything', hint: 'review the list, then add -y' },
   'write-only': { before: 'makes secrets permanently unreadable', hint: 'add -y' },
-  remove: { before: 'uninstalls an agent', hint: 'add -y' },
+  remove: { before: 'uninstalls an agent', hint: 'review the list, then add -y' },
   expire: { before: 'revokes hosts', hint: 'review the list, then add -y' },
   rotate: { before: 'changes hosts', hint: 'add -y' },
   login: { before: 'trusts a controller', hint: 'add --fingerprint' },

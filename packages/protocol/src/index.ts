@@ -10,6 +10,7 @@ export type { HostHealth } from './api/fleet.ts';
 export { CertificateNote, CommandEvent, HostRow, LiveAnswer, UpgradeEvent } from './api/fleet.ts';
 export { Grant, Grants, type RunScope } from './api/grants.ts';
 export { HostChange } from './api/history.ts';
+export type { Deadline, RemovalReport } from './api/host-removal.ts';
 export {
   FollowedHosts,
   HostDrift,

@@ -3,10 +3,10 @@ import { parseDiagnostic } from '@rolecall/protocol/diagnostic';
 import { type Diagnostic, mergeDiagnostics } from '@rolecall/protocol/diagnostic-list';
 import { since } from '@rolecall/protocol/since';
 import { describeCommandWarning } from '../command-warning.ts';
-import { confirm } from '../confirm.ts';
 import type { Context } from '../context.ts';
 import type { Define } from '../define.ts';
 import { expireHosts } from '../enroll/expire-hosts.ts';
+import { type RemoveOptions, removeHost } from '../enroll/remove-host.ts';
 import { EXIT } from '../exit.ts';
 import { pasteable } from '../hints/pasteable.ts';
 import { listing } from '../list.ts';
@@ -45,16 +45,13 @@ export const define: Define = (command, context) => {
     });
   command
     .command('remove <host>')
-    .description('uninstall the agent from a host, leaving applied resources in place')
+    .description('list what stops without the agent, then uninstall it, leaving applied resources in place')
+    .option(
+      '--certificate-days <days>',
+      "first reissue the host's service certificates for this many days (up to 3650)",
+    )
     .option('-y, --yes', 'skip the confirmation prompt')
-    .action(async (host: string, options: { readonly yes?: boolean }) => {
-      const question = `Uninstall the agent from ${host}? Applied resources will remain, but can no longer be rolled back.`;
-      if (options.yes !== true && !(await confirm(question, context, 'remove'))) process.exitCode = EXIT.refused;
-      else {
-        await openClient(context).call('hosts.remove', { host: host as HostName });
-        context.stdout.write(`uninstalled the agent from ${host}\n`);
-      }
-    });
+    .action((host: string, options: RemoveOptions) => removeHost(context, host as HostName, options));
   command
     .command('expire')
     .description('revoke the ephemeral hosts that are due, even if most of them are offline')

@@ -1,6 +1,8 @@
 import type { HostName } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import type { AdHocCommands } from '../agents/commands/ad-hoc-commands.ts';
+import { execOn } from '../agents/removal/context.ts';
+import { extendCertificates, previewRemoval } from '../agents/removal/removal.ts';
 import type { AgentUpgrades } from '../agents/upgrade/upgrades.ts';
 import type { Handlers } from '../contract/handler.ts';
 import { Mutex } from '../mutex.ts';
@@ -46,11 +48,14 @@ export const fleetHandlers = (
     'hosts.revoke': async ({ host }, { operator }) => ({
       revoked: await revoke(parts, host, 'hosts.revoke', operator),
     }),
-    'hosts.remove': async ({ host }, caller) => {
+    'hosts.remove': async ({ host, dryRun, certificateDays }, caller) => {
       if (findHost(database, host) === undefined) throw noHost(host);
+      const removal = { ...parts, host, operator: caller.operator, exec: execOn(commands, host, caller) };
+      if (dryRun === true) return { host, report: await previewRemoval(removal, certificateDays) };
+      const report = certificateDays === undefined ? undefined : await extendCertificates(removal, certificateDays);
       await upgrades.remove(host, caller);
       await revoke(parts, host, 'hosts.remove', caller.operator);
-      return { host };
+      return { host, ...(report && { report }) };
     },
     'hosts.label': ({ host, set, remove }, { operator }) =>
       labelling.run(async () => {

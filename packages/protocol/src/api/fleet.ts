@@ -6,6 +6,7 @@ import { HostName, Sha256 } from '../ids.ts';
 import { Json } from '../json.ts';
 import { Fault } from '../outcome.ts';
 import { RolloutOptions } from '../rollout.ts';
+import { RemovalReport, RemovalRequest } from './host-removal.ts';
 import { RelayName } from './relays.ts';
 import { answers, streams } from './route.ts';
 
@@ -122,8 +123,12 @@ export const fleetRoutes = {
     z.strictObject({ hosts: z.array(HostName).max(20_000) }),
     z.strictObject({ expired: z.array(HostName), due: z.array(HostName) }),
   ),
-  /** Uninstalls the agent and revokes the host. Applied resources stay in place. */
-  'hosts.remove': answers('admin', z.strictObject({ host: HostName }), z.strictObject({ host: HostName })),
+  /** Uninstalls the agent and revokes the host. Applied resources stay in place, but nothing renews their certificates. */
+  'hosts.remove': answers(
+    'admin',
+    RemovalRequest,
+    z.strictObject({ host: HostName, report: RemovalReport.optional() }),
+  ),
   /** Sets and removes labels, leaving the others unchanged. Returns the resulting labels. */
   'hosts.label': answers(
     'admin',

@@ -35,6 +35,9 @@ import { Grant } from '@rolecall/protocol/api/grants';
 import { Grants } from '@rolecall/protocol/api/grants';
 import { RunScope } from '@rolecall/protocol/api/grants';
 import { HostChange } from '@rolecall/protocol/api/history';
+import { RemovalRequest } from '@rolecall/protocol/api/host-removal';
+import { Deadline } from '@rolecall/protocol/api/host-removal';
+import { RemovalReport } from '@rolecall/protocol/api/host-removal';
 import { HostWithValues } from '@rolecall/protocol/api/hosts';
 import { FollowedHosts } from '@rolecall/protocol/api/hosts';
 import { HostInstance } from '@rolecall/protocol/api/hosts';
@@ -215,6 +218,9 @@ export const SCHEMAS: Readonly<Record<string, z.ZodType>> = {
   Grants,
   RunScope,
   HostChange,
+  RemovalRequest,
+  Deadline,
+  RemovalReport,
   HostWithValues,
   FollowedHosts,
   HostInstance,
@@ -533,7 +539,7 @@ export const COMMENTS: Readonly<Record<string, string>> = {
   "hosts.list": "Lists the matching hosts. Without `where`, includes all hosts, even revoked ones.",
   "hosts.revoke": "Revokes a host's certificate and disconnects it.",
   "hosts.expire": "Expires the given hosts that are due, even if most ephemeral hosts are offline. Returns the hosts that are still due.",
-  "hosts.remove": "Uninstalls the agent and revokes the host. Applied resources stay in place.",
+  "hosts.remove": "Uninstalls the agent and revokes the host. Applied resources stay in place, but nothing renews their certificates.",
   "hosts.label": "Sets and removes labels, leaving the others unchanged. Returns the resulting labels.",
   "hosts.upgrade": "Upgrades agents to the controller's release: one host first, then `wave` hosts at a time.",
   "facts.get": "Returns the facts that a host last reported.",
@@ -574,6 +580,15 @@ export const COMMENTS: Readonly<Record<string, string>> = {
   "facts.history": "Lists a host's fact changes, newest first. The history is complete from the time `known`.",
   "query.at": "Evaluates `query` at a past time. `unknown` counts the hosts whose facts at that time aren't known.",
   "query.changed": "Lists the currently matching hosts on which a fact has changed since `since`. Only facts named by `where` or `about` count, or all facts if they name none. `changed` is the time of the latest change. `unknown` counts hosts whose history starts later and shows no change.",
+  "RemovalRequest/dryRun": "Changes nothing, and returns the `report`.",
+  "RemovalRequest/certificateDays": "First reissues the host's service certificates for this many days, or until their CA expires. Returns the `report`.",
+  "Deadline": "Something that stops working at a certain time, unless someone acts.",
+  "Deadline/at": "Milliseconds since the epoch, or null if the time is unknown.",
+  "RemovalReport": "What happens to a host without its agent.",
+  "RemovalReport/deadlines": "Certificates that expire, and services that still use an earlier one.",
+  "RemovalReport/stops": "What stops at once.",
+  "RemovalReport/stays": "What stays on the host.",
+  "RemovalReport/unknown": "What could not be found out.",
   "HostWithValues": "A host with its selected facts, by path.",
   "HostWithValues/incomplete": "With `withUnknown`: the paths at which the host could not read some or all values.",
   "FollowedHosts": "An event in the stream of hosts that match an expression.",
