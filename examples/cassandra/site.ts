@@ -12,11 +12,10 @@ export default defineSite({
     'db-3': { labels: { server: 'c', rack: 'c' } },
   },
   use: ({ secret }) => {
-    // Debian 13 has no Java 17. There, add `release: { version, sha256 }` of a JRE archive.
+    // Debian 13 has no Java 17. There, add `release: { version: '17.0.17+10' }` to use Temurin's.
     const jre = java.on(members, { version: 17 });
     cassandra.on(members, {
-      // Use the checksum that `controller artifacts add apache-cassandra-5.0.9-bin.tar.gz` prints.
-      release: { version: '5.0.9', sha256: '0000000000000000000000000000000000000000000000000000000000000000' },
+      release: { version: '5.0.9' },
       java: jre.cluster,
       cluster: 'example',
       heap: '2GiB',

@@ -12,12 +12,7 @@ export default defineSite({
   },
   use: () => {
     elasticsearch.on(nodes, {
-      // Use the checksum that `controller artifacts add elasticsearch-8.19.21-linux-x86_64.tar.gz` prints.
-      server: {
-        product: 'elasticsearch',
-        version: '8.19.21',
-        sha256: '0000000000000000000000000000000000000000000000000000000000000000',
-      },
+      server: { product: 'elasticsearch', version: '8.19.21' },
       cluster: 'directory',
       heap: '1GiB',
       indices: {

@@ -12,8 +12,7 @@ export default defineSite({
   },
   use: () => {
     etcd.on(members, {
-      // Use the checksum that `controller artifacts add etcd-v3.6.16-linux-amd64.tar.gz` prints.
-      release: { version: '3.6.16', sha256: '0000000000000000000000000000000000000000000000000000000000000000' },
+      release: { version: '3.6.16' },
       token: 'example',
       quota: '2GiB',
     });

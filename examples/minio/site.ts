@@ -12,15 +12,9 @@ export default defineSite({
   },
   use: ({ secret }) => {
     minio.on(members, {
-      // Use the checksums that `controller artifacts add minio mc` prints.
-      release: {
-        version: '2025-10-15',
-        sha256: '0000000000000000000000000000000000000000000000000000000000000000',
-      },
-      client: {
-        version: '2025-08-13',
-        sha256: '1111111111111111111111111111111111111111111111111111111111111111',
-      },
+      // The last releases for which MinIO publishes binaries.
+      release: { version: 'RELEASE.2025-09-07T16-13-09Z' },
+      client: { version: 'RELEASE.2025-08-13T08-35-41Z' },
       root: {
         user: secret('minio/root-user', { generate: 16 }),
         password: secret('minio/root-password', { generate: 32 }),

@@ -12,8 +12,8 @@ export default defineSite({
   },
   use: () => {
     waku.on(['node-1', 'node-2'], {
-      // Use the checksum that `controller artifacts add waku` prints.
-      release: { version: '0.10.1', sha256: '0000000000000000000000000000000000000000000000000000000000000000' },
+      // Serve your build of go-waku at this address.
+      release: { version: '0.10.1', url: 'https://files.example.net/waku-0.10.1' },
       cluster: 16,
       store: { retention: '2d' },
       network: 'public',

@@ -12,7 +12,7 @@ export default defineSite({
     restund.on(['relay-1', 'relay-2'], {
       // Look up the image digest with `skopeo inspect docker://docker.io/coturn/coturn:4.6`.
       server: 'coturn',
-      image: 'docker.io/coturn/coturn@sha256:0000000000000000000000000000000000000000000000000000000000000000',
+      image: 'docker.io/coturn/coturn:4.6.3',
       secret: secret('turn/secret', { generate: 32 }),
       realm: 'example.com',
     });

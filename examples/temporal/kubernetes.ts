@@ -1,9 +1,7 @@
 import { defineSite } from '@rolecall/roles';
 import { temporalDatabase } from './database.ts';
+import { release } from './release.ts';
 import { temporal } from './temporal.ts';
-
-// Use the checksum that `controller artifacts add temporal-1.28.1-linux-amd64.tar.gz` prints.
-const release = { version: '1.28.1', sha256: '0000000000000000000000000000000000000000000000000000000000000000' };
 
 /** Runs each service in its own pods, in the Kubernetes cluster that control-1 has access to. */
 export default defineSite({

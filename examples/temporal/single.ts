@@ -1,9 +1,7 @@
 import { defineSite } from '@rolecall/roles';
 import { temporalDatabase } from './database.ts';
+import { release } from './release.ts';
 import { temporal } from './temporal.ts';
-
-// Use the checksum that `controller artifacts add temporal-1.28.1-linux-amd64.tar.gz` prints.
-const release = { version: '1.28.1', sha256: '0000000000000000000000000000000000000000000000000000000000000000' };
 
 /** Runs all services in a single process. */
 export default defineSite({

@@ -8,8 +8,8 @@ export default defineSite({
   hosts: Object.fromEntries(nodes.map((name) => [name, {}])),
   use: () => {
     waku.on(nodes, {
-      // Use the checksum that `controller artifacts add waku` prints.
-      release: { version: '0.10.1', sha256: '0000000000000000000000000000000000000000000000000000000000000000' },
+      // Serve your build of go-waku at this address.
+      release: { version: '0.10.1', url: 'https://files.example.net/waku-0.10.1' },
       cluster: 16,
       store: { retention: '2d' },
     });

@@ -1,19 +1,20 @@
-/** Placeholder. Replace it with the checksum that `controller artifacts add FILE` prints, or the image's digest. */
-const NOT_YET = '0000000000000000000000000000000000000000000000000000000000000000';
+// `controller artifacts lock` records the checksums and digests of everything here.
 
-/** Upstream release archives, which hosts download from the controller. */
+const ELASTICSEARCH = 'https://artifacts.elastic.co/downloads/elasticsearch/elasticsearch-oss-6.8.23.zip';
+const HELM = 'https://get.helm.sh/helm-v3.19.0-linux-amd64.tar.gz';
+
 export const RELEASES = {
   /** Wire supports 3.11 to 4.1. */
-  cassandra: { version: '4.1.10', sha256: NOT_YET },
-  /** A JRE archive for Cassandra and Elasticsearch, because Debian 12 and 13 have no Java 11. */
-  java: { version: '11.0.29', sha256: NOT_YET },
-  /** elasticsearch-oss-6.8.23.zip. Wire supports no later version. */
-  elasticsearch: { version: '6.8.23', sha256: NOT_YET, format: 'zip' },
-  /** The last release, which upstream published only as source code. */
-  minio: { version: '2025-10-15', sha256: NOT_YET },
-  mc: { version: '2025-08-13', sha256: NOT_YET },
-  etcd: { version: '3.6.16', sha256: NOT_YET },
-  helm: { version: '3.19.0', sha256: NOT_YET },
+  cassandra: { version: '4.1.10' },
+  /** Temurin's JRE for Cassandra and Elasticsearch, because Debian 12 and 13 have no Java 11. */
+  java: { version: '11.0.29+7' },
+  /** Wire supports no later version, and runs the OSS edition. */
+  elasticsearch: { version: '6.8.23', url: ELASTICSEARCH, checksums: `${ELASTICSEARCH}.sha512`, format: 'zip' },
+  /** The last releases for which MinIO publishes binaries. */
+  minio: { version: 'RELEASE.2025-09-07T16-13-09Z' },
+  mc: { version: 'RELEASE.2025-08-13T08-35-41Z' },
+  etcd: { version: '3.6.16' },
+  helm: { version: '3.19.0', url: HELM, checksums: `${HELM}.sha256sum` },
 } as const;
 
 /** Wire tests only PostgreSQL 17. Omit `repository` if the hosts' own package sources have it, as Debian 13's do. */
@@ -22,21 +23,21 @@ export const POSTGRESQL: { readonly version: number; readonly repository?: strin
   repository: 'https://apt.postgresql.org/pub/repos/apt',
 };
 
-/** The upstream Kubernetes node archive, and the archives of the images that run on the nodes. */
+/** Nodes without access to registry.k8s.io need `mirrors`, or archives in `images` and `controlPlaneImages`. */
 export const NODE = {
-  release: { version: '1.34.3', sha256: NOT_YET },
-  images: { sha256: NOT_YET },
+  release: { version: '1.34.3' },
 } as const;
-export const CONTROL_PLANE = { ...NODE, controlPlaneImages: { sha256: NOT_YET } } as const;
+export const CONTROL_PLANE = { ...NODE } as const;
 
-/** Wire's charts `rabbitmq` and `databases-ephemeral`, as `helm package` writes them. */
+/** Where you serve Wire's charts `rabbitmq` and `databases-ephemeral`, as `helm package` writes them. */
+const CHART_SERVER = 'https://files.example.com';
 export const CHARTS = {
-  rabbitmq: { version: '5.29.0', chart: { sha256: NOT_YET } },
-  redis: { version: '5.29.0', chart: { sha256: NOT_YET } },
+  rabbitmq: { version: '5.29.0', chart: { url: `${CHART_SERVER}/rabbitmq-5.29.0.tgz` } },
+  redis: { version: '5.29.0', chart: { url: `${CHART_SERVER}/databases-ephemeral-5.29.0.tgz` } },
 } as const;
 
 /** Call services: restund relays calls between peers that cannot connect directly, and sftd hosts conferences. */
 export const CALLS = {
-  restund: { image: `quay.io/wire/restund@sha256:${NOT_YET}` },
-  sftd: { image: `quay.io/wire/sftd@sha256:${NOT_YET}` },
+  restund: { image: 'quay.io/wire/restund:v0.6.0-rc.2' },
+  sftd: { image: 'quay.io/wire/sftd:5.2.0' },
 } as const;

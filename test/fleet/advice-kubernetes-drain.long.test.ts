@@ -17,7 +17,7 @@ async function applyWith(expectation: typeof outputOf): Promise<string> {
   const params = (limit: number) => `emptyDirs: 'refuse', settings: { ...node.settings, maxPods: ${limit} },`;
   using site = kubernetes.site(
     ['join: cluster.cluster,', `join: cluster.cluster, ${params(maxPods.workers)}`],
-    ['controlPlaneImages });', `controlPlaneImages, ${params(maxPods.controlPlane)} });`],
+    ['...node });', `...node, ${params(maxPods.controlPlane)} });`],
   );
   return await expectation(kubernetes.fleet, 'apply', site.path, '-y');
 }

@@ -43,8 +43,8 @@ const site = (...names: readonly string[]): ChangedSite =>
     ["['control-1', ...workers]", `[${[...THREE, SPARE].map((name) => `'${name}'`).join()}, ...workers]`],
     ["controlPlane.on(['control-1'],", `controlPlane.on([${names.map((name) => `'${name}'`).join()}],`],
     [
-      'controlPlaneImages });',
-      `controlPlaneImages, endpoint: '${fleet.host(WORKER).address}:8443',
+      '...node });',
+      `...node, endpoint: '${fleet.host(WORKER).address}:8443',
         etcdRelease: { version: '3.6.16', sha256: '${etcdRelease}' } });`,
     ],
   );

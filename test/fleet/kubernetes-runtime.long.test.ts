@@ -44,7 +44,7 @@ const site = (params: string) =>
   kubernetes.site(
     ["const workers = ['worker-1', 'worker-2']", 'const workers: string[] = []'],
     ['kubelet.on(', 'if (workers.length > 0) kubelet.on('],
-    ['controlPlaneImages });', `controlPlaneImages, network: 'plugin', ${params} });`],
+    ['...node });', `...node, network: 'plugin', ${params} });`],
   );
 async function apply(params: string): Promise<string> {
   using changed = site(params);

@@ -36,7 +36,7 @@ test('adopts a cluster created with kubeadm, keeping its nodes and network', asy
   await until('the controller knows that kubelet runs', running);
   const { address } = fleet.host(CONTROL_PLANE);
   const worker = ["const workers = ['worker-1', 'worker-2']", "const workers = ['worker-1']"] as const;
-  const withParams = (params: string) => ['controlPlaneImages });', `controlPlaneImages, ${params} });`] as const;
+  const withParams = (params: string) => ['...node });', `...node, ${params} });`] as const;
   const refused = async (params: string): Promise<string> => {
     using site = kubernetes.site(worker, withParams(params));
     const { stdout, stderr } = await fleet.cli(['plan', site.path]);
@@ -69,7 +69,7 @@ test('a cluster can store its data in an external etcd from the etcd role', asyn
       'const cluster = ',
       `const kv = etcd.on(['${SECOND_CLUSTER}'], { release: { version: '3.6.16', sha256: '${release.sha256}' } });`,
     ],
-    ['controlPlaneImages });', 'controlPlaneImages, etcd: { endpoints: kv.cluster.endpoints } });'],
+    ['...node });', '...node, etcd: { endpoints: kv.cluster.endpoints } });'],
     ["    kubelet.on(workers, { ...node, join: cluster.cluster, labels: { 'example.org/disk': 'fast' } });\n", ''],
   );
   await applySite(fleet, site.path);

@@ -84,7 +84,8 @@ test('an upgrade to 1.35 drains every node, and no call fails', async () => {
   // Without a registry, the workers need the new kube-proxy before the control plane rolls it out.
   const images = await artifact('kubernetes-node-images-next');
   await addArtifacts(fleet, images.path);
-  using imagesOnly = kubernetes.site(...withFirewall(fleet), ['1'.repeat(64), images.sha256]);
+  const present = await artifact('kubernetes-node-images');
+  using imagesOnly = kubernetes.site(...withFirewall(fleet), [present.sha256, images.sha256]);
   expect((await applySite(fleet, imagesOnly.path)).stdout).not.toContain('drained first');
   using next = await nextSite();
   await applySite(fleet, next.path);

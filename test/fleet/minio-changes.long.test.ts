@@ -1,14 +1,14 @@
 import { succeed } from './harness/commands.ts';
 import { enrol, type Fleet, out } from './harness/fleet.ts';
 import { lostObjects, serverInvocations, writeObjects } from './harness/minio-checks.ts';
-import { HOSTS, type MinioFleet, startMinioFleet } from './harness/minio-fleet.ts';
+import { HOSTS, type MinioFleet, SERVER_VERSION, startMinioFleet } from './harness/minio-fleet.ts';
 
 // Changes that MinIO cannot accept must be refused while all servers keep running. The tests run in order and share one
 // cluster.
 type Change = readonly [from: string, to: string];
 const SETTING = "MINIO_API_REQUESTS_MAX: '400'";
 const VALID: Change = [SETTING, "MINIO_API_REQUESTS_MAX: '500'"];
-const version = (date: string): Change => ["version: '2025-10-15'", `version: '${date}'`];
+const version = (date: string): Change => [SERVER_VERSION, date];
 const NEW_HOSTS = ['m-4', 'm-5', 'm-6'];
 
 let minio: MinioFleet;
@@ -82,7 +82,7 @@ test('a rollback restores a shared setting on all members', async () => {
 
 test('neither an apply nor a rollback downgrades MinIO', async () => {
   const run = await applied(version('2026-02-13'));
-  const message = /cannot downgrade MinIO on m-\d from 2026-02-13 to 2025-10-15/;
+  const message = /cannot downgrade MinIO on m-\d from 2026-02-13 to RELEASE.2025-09-07/;
   await expectRefused(() => apply([]), message);
   await expectRefused(() => rollback(run), message);
 }, 600_000);

@@ -1,18 +1,18 @@
 import { addArtifacts } from './harness/commands.ts';
 import { out } from './harness/fleet.ts';
-import { HOSTS, startMinioFleet } from './harness/minio-fleet.ts';
+import { CLIENT_VERSION, HOSTS, startMinioFleet } from './harness/minio-fleet.ts';
 import { unpackedProgram } from './harness/unpacked-program.ts';
 
 test('mc of 2025-08-13 installs and restarts a cluster, and an mc that is too old is refused', async () => {
   const minio = await startMinioFleet();
   await using fleet = minio.fleet;
-  using old = minio.site(["version: '2025-08-13'", "version: '2024-09-16'"]);
+  using old = minio.site([CLIENT_VERSION, '2024-09-16']);
   const refused = await fleet.cli(['plan', old.path]);
   expect([refused.exitCode, refused.stderr]).toEqual([1, expect.stringContaining('mc 2024-09-16 is not supported')]);
 
   using client = await unpackedProgram('mc-2025-08', 'mc');
   await addArtifacts(fleet, client.path);
-  const latest = ['1'.repeat(64), client.sha256] as const;
+  const latest = [minio.client.sha256, client.sha256] as const;
   using site = minio.site(latest);
   await minio.apply(site.path);
   expect(await minio.mc('m-1', 'ping', '--count', '1', 'here')).toContain('"serverMap"');

@@ -7,7 +7,7 @@ import { addArtifacts } from './harness/commands.ts';
 import { during, enrol, type Fleet, out, until } from './harness/fleet.ts';
 import { downFor, killAgent, killBoth } from './harness/kill.ts';
 import type { DowntimeSamples, KeyValue } from './harness/load.ts';
-import { HOSTS, type MinioFleet, startMinioFleet } from './harness/minio-fleet.ts';
+import { HOSTS, type MinioFleet, SERVER_VERSION, startMinioFleet } from './harness/minio-fleet.ts';
 import { type Account, rootOf, type S3Client, s3Client } from './harness/s3-client.ts';
 import { underLoad } from './harness/under-load.ts';
 
@@ -164,8 +164,8 @@ test('a new binary is staged on every host and activated on all together, despit
     appendFileSync(path, 'another');
     await addArtifacts(fleet, path);
     const release = [
-      ['0'.repeat(64), await checksum(path)],
-      ["version: '2025-10-15'", "version: '2026-02-13'"],
+      [minio.server.sha256, await checksum(path)],
+      [SERVER_VERSION, '2026-02-13'],
     ] as const;
     const { failed, acknowledged } = await withLoad(
       'upgraded/',

@@ -3,7 +3,7 @@ import { artifact } from '../artifacts/artifact.ts';
 import { type ChangedSite, changedSite } from './harness/changed-site.ts';
 import { applySite, succeed } from './harness/commands.ts';
 import { type Fleet, out, until } from './harness/fleet.ts';
-import { startWakuFleet, type WakuFleet } from './harness/waku-fleet.ts';
+import { startWakuFleet, WAKU_URL, type WakuFleet } from './harness/waku-fleet.ts';
 
 /**
  * Runs the two-network example on real hosts. A node moves, keeps its identity and uses the new host's public address.
@@ -20,7 +20,7 @@ async function siteOn(...hosts: readonly string[]): Promise<string> {
   const { sha256 } = await artifact('waku');
   const changed = changedSite(
     EXAMPLE,
-    ['0'.repeat(64), sha256],
+    [WAKU_URL, `sha256: '${sha256}'`],
     ['10.20.0.0/16', '172.30.0.0/16'],
     ["    'node-2': { address: '10.20.0.2' },\n", ''],
     ["['node-1', 'node-2']", JSON.stringify(hosts)],

@@ -6,7 +6,7 @@ import type { ChangedSite } from './harness/changed-site.ts';
 import { succeed } from './harness/commands.ts';
 import { type Fleet, out, until } from './harness/fleet.ts';
 import { snapshot } from './harness/snapshot.ts';
-import { HOSTS, startWakuFleet, type WakuFleet } from './harness/waku-fleet.ts';
+import { HOSTS, startWakuFleet, WAKU_URL, type WakuFleet } from './harness/waku-fleet.ts';
 
 /**
  * Runs the Waku example with a real go-waku on three hosts, then adds and moves nodes. The tests run in order and share
@@ -26,7 +26,7 @@ const EDGE = [
     "store: { retention: '2d' },\n    });",
     `store: { retention: '2d' },
     });
-    const release = { version: '0.10.1', sha256: '${'0'.repeat(64)}' };
+    const release = { version: '0.10.1', ${WAKU_URL} };
     const disk = '/dev/disk/by-id/lab-volume-{host}';
     waku.on(['edge-1'], { release, cluster: 16, disk, peers: [inner.outputs] }, { as: 'edge' });`,
   ],

@@ -41,7 +41,7 @@ export async function uploadSite(
   context: Context,
   given: string | undefined,
   options: ParameterOptions | null,
-  { preload = false } = {},
+  { preload = false, withoutLock = false } = {},
 ): Promise<UploadedSite> {
   const path = siteFile(given);
   if (path !== given && !existsSync(path)) return { ok: false, findings: [noSite(given)] };
@@ -50,7 +50,7 @@ export async function uploadSite(
   lap('start-up');
   const looks: StatCache = new Map();
   const [bundling, checking] = [
-    bundleSite(path, options && mergeSiteParameters(options), looks).finally(() => lap('bundling')),
+    bundleSite(path, options && mergeSiteParameters(options), looks, withoutLock).finally(() => lap('bundling')),
     checkSource(path, looks),
   ];
   using ahead = preload ? await sendAhead(client, bundling, checking) : undefined;

@@ -3,7 +3,7 @@ import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { dataFolder } from '@rolecall/controller/data-directory';
-import type { SiteDocument } from '@rolecall/protocol';
+import type { Output, Sha256, SiteDocument } from '@rolecall/protocol';
 import type { Client } from './client/client.ts';
 import { selectedLogin } from './client/contexts.ts';
 import type { Context } from './context.ts';
@@ -56,4 +56,27 @@ export async function setPlaceholders(client: Client, site: Pick<SiteDocument, '
   const unset = site.secrets.filter(({ generate }) => generate === undefined);
   const value = randomBytes(48).toString('base64url');
   for (const { name } of unset) await client.call('secrets.set', { name, value: btoa(value) });
+}
+
+/** Validates a bundle, after making up for the packs and secrets that the controller lacks. */
+export async function validateBundle(
+  { client, alone }: Pick<ControllerHandle, 'client' | 'alone'>,
+  context: Context,
+  bundle: Sha256,
+): Promise<Output<'site.validate'>> {
+  const first = await client.call('site.validate', { bundle });
+  if (!alone && first.findings.some(({ code }) => code === 'pack_not_admitted')) {
+    const { trustShippedPacks } = await import('./shipped-packs.ts');
+    if (await trustShippedPacks(client, context)) return validateBundle({ client, alone }, context, bundle);
+  }
+  if (!alone || first.site === null) return first;
+  await setPlaceholders(client, first.site);
+  for (;;) {
+    const result = await client.call('site.validate', { bundle, skips: ['secrets', 'certificates'] });
+    // The temporary controller has no hosts to run packs on, so admit them all. The real controller still requires an
+    // admin to admit them.
+    const packs = (await client.call('packs.list', {})).filter(({ state }) => state === 'asked');
+    if (packs.length === 0) return result;
+    for (const { pack } of packs) await client.call('packs.admit', { pack });
+  }
 }

@@ -11,6 +11,7 @@ export type RoleErrorCode =
   | 'bad_kind'
   | 'bad_question'
   | 'bad_answer'
+  | 'not_locked'
   | 'not_plain'
   | 'secret_exposed'
   | 'unknown_host'

@@ -9,9 +9,10 @@ import {
 import { act } from './act.ts';
 import { type Asked, ask, type RawAnswers, type Until } from './ask.ts';
 import { type Declared, declare } from './declared.ts';
+import { artifact } from './downloads.ts';
 import { RoleError } from './error.ts';
 import { INSTALL_NODE, LAUNCHER } from './generated/programs.ts';
-import { artifact, command, directory, file } from './kinds.ts';
+import { command, directory, file } from './kinds.ts';
 import { placeOf } from './place.ts';
 import type { Program } from './program/define.ts';
 import { UNKNOWN_TASK } from './program/errors.ts';

@@ -1,4 +1,5 @@
 export { type DiagnosticText, diagnostic, joinDiagnostics, withDefaultCode } from '@rolecall/protocol/diagnostic';
+export type { Published } from '@rolecall/protocol/lock-file';
 export { execWords } from '@rolecall/resources/exec-words';
 /** The Zod schema library, for describing the parameters of roles and sites. */
 export { z } from 'zod';
@@ -59,6 +60,7 @@ export {
   scriptsContext,
   withSelinux,
 } from './distribution.ts';
+export { type ArtifactOptions, artifact, container, type Download, type LockedDownload, locked } from './downloads.ts';
 export { type EnrolledOptions, enrolled } from './enrolled.ts';
 export { environmentFile } from './environment-file.ts';
 export { RoleError, refuse } from './error.ts';
@@ -73,13 +75,11 @@ export {
   absent,
   alternatives,
   aptRepository,
-  artifact,
   assert,
   authorizedKey,
   certificate,
   command,
   compose,
-  container,
   cron,
   directory,
   dnfModule,
@@ -147,7 +147,7 @@ export type {
   Upgrading,
 } from './recipe.ts';
 export { reclaimData } from './reclaim-data.ts';
-export { releaseParam } from './release.ts';
+export { architectureOf, fromUpstream, releaseParam } from './release.ts';
 export { requireFact } from './require-fact.ts';
 export { rhelScript } from './rhel-script.ts';
 export { defineRole, type PlaceholderInput, placeholderRole, type Role, type Used, type UseOptions } from './role.ts';

@@ -13,8 +13,6 @@ export const selinuxFileContext = kindFunction(kinds.selinuxFileContext, 'path')
 export const selinuxPort = kindFunction(kinds.selinuxPort, 'port');
 /** An apt repository and its signing key. */
 export const aptRepository = kindFunction(kinds.aptRepository, 'name');
-/** A release archive, unpacked into a directory for its version. */
-export const artifact = kindFunction(kinds.artifact, 'path');
 /**
  * A regular file. Manage its whole `content`, or only specific `keys`, `lines` and `blocks`.
  *
@@ -115,8 +113,6 @@ export const mysqlDatabase = kindFunction(kinds.mysqlDatabase, 'name');
 export const mysqlGrant = kindFunction(kinds.mysqlGrant, 'user');
 /** A Docker Compose project whose containers are running. */
 export const compose = kindFunction(kinds.compose, 'name');
-/** A container as a systemd unit. A `service` with the same name runs it. */
-export const container = kindFunction(kinds.container, 'name');
 /**
  * Runs a program without a shell. Use `unless` or `creates` to say when there is nothing to do.
  *

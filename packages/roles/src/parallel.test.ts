@@ -1,7 +1,8 @@
 import { z } from 'zod';
 import type { Declared } from './declared.ts';
+import { artifact } from './downloads.ts';
 import { evaluate } from './evaluator/testing.ts';
-import { aptRepository, artifact, command, directory, file, pkg, service, sysctl } from './kinds.ts';
+import { aptRepository, command, directory, file, pkg, service, sysctl } from './kinds.ts';
 import { Groups, parallel } from './parallel.ts';
 import { defineRole } from './role.ts';
 import { defineSite } from './site.ts';

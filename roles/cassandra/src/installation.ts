@@ -1,4 +1,15 @@
-import { artifact, command, type Declared, directory, file, type Host, Secret, user } from '@rolecall/roles';
+import {
+  artifact,
+  command,
+  type Declared,
+  directory,
+  file,
+  fromUpstream,
+  type Host,
+  type Published,
+  Secret,
+  user,
+} from '@rolecall/roles';
 import { ADMIN_COMMANDS, installAdmin } from './admin.ts';
 import * as config from './config.ts';
 import { openssl } from './encryption.ts';
@@ -32,8 +43,14 @@ export const isTakenOver = ({ host, decided }: Pick<Member, 'host' | 'decided'>)
 
 const releaseDirectory = (member: Member): string => (isTakenOver(member) ? at.RELEASE_AFTER_TAKEOVER : at.RELEASE);
 
+/** Unlike downloads.apache.org, the archive keeps every release. */
+function upstream(version: string): Published {
+  const url = `https://archive.apache.org/dist/cassandra/${version}/apache-cassandra-${version}-bin.tar.gz`;
+  return { url, checksums: `${url}.sha256` };
+}
+
 export const release = (member: Member, link = true): Declared =>
-  artifact(releaseDirectory(member), { ...member.params.release, link });
+  artifact(releaseDirectory(member), { ...fromUpstream(member.params.release, upstream), link });
 
 /** Fails if the checksum in the site belongs to another series than its version, which all other checks rely on. */
 export function checkArchive(member: Member): Declared {

@@ -46,10 +46,7 @@ const SMALLEST_HEAP = 256 * 2 ** 20;
 
 /** Parameters of the `cassandra` role. */
 export const params = z.object({
-  /**
-   * Release archive that contains Cassandra's `lib`. Without `url`, it is fetched from the controller (see `controller
-   * artifacts add`).
-   */
+  /** Release archive that contains Cassandra's `lib`. A `version` alone selects Apache's. */
   release: releaseParam.extend({
     version: z.string().refine((version) => /^\d+\.\d+\.\d+$/.test(version) && findSeries(version) !== undefined, {
       error: `the version must be ${anyOf(SERIES.map(({ name }) => `${name}.x`))}`,
@@ -185,7 +182,7 @@ export const params = z.object({
    */
   metrics: z
     .object({
-      exporter: z.object({ version: z.string(), sha256: z.string(), url: z.string().optional() }),
+      exporter: releaseParam.omit({ format: true, strip: true }),
       port: port.default(8081),
       /** jmx_exporter configuration. The default exports server-wide metrics but none per table. */
       config: z.record(z.string(), z.json()).optional(),

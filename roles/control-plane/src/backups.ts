@@ -1,3 +1,4 @@
+import { fromEtcdUpstream } from '@rolecall/etcd/upstream';
 import {
   act,
   artifact,
@@ -61,10 +62,10 @@ export const LOCAL_COPIES: LocalCopies = {
 };
 
 /** Declares the backup scripts and their tools. */
-export function backups({ etcdRelease }: Params): readonly Declared[] {
+export function backups(host: Host, { etcdRelease }: Params): readonly Declared[] {
   if (etcdRelease === undefined) return [];
   return [
-    artifact(ETCD_RELEASE, etcdRelease),
+    artifact(ETCD_RELEASE, fromEtcdUpstream(host, etcdRelease)),
     file(VERIFY_BACKUP, { content: VERIFY_BACKUP_PROGRAM, mode: 0o755 }),
     file(BACKUP, { content: BACKUP_PROGRAM, mode: 0o755 }),
     directory(BACKUPS, { mode: 0o700 }),

@@ -187,7 +187,7 @@ export const controlPlane = defineRole({
       file(SETTINGS, { content: settingsText(host, params, cluster) }),
       file(PROGRAM, { content: CONTROL_PLANE_PROGRAM, mode: 0o755 }),
       file(ETCD, { content: ETCD_PROGRAM, mode: 0o755 }),
-      ...backups(params),
+      ...backups(host, params),
       ...etcdGuard(context),
       command('come into the cluster', {
         argv: task(...joinArgs(host, params, decided)),

@@ -33,7 +33,7 @@ export const params = z.object({
   /** Compose projects by name. */
   projects: z.record(z.string(), project).default({}),
   /** Compose's executable, for systems without a package of Compose 2. */
-  compose: releaseParam.pick({ version: true, sha256: true, url: true }).optional(),
+  compose: releaseParam.omit({ format: true, strip: true }).optional(),
   /**
    * Turns off the start guard, for a data disk that is expected to be blank after a boot.
    * @default false

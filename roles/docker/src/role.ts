@@ -1,5 +1,6 @@
 import {
   type Answers,
+  architectureOf,
   artifact,
   ask,
   assert,
@@ -12,6 +13,7 @@ import {
   directory,
   distributionOf,
   file,
+  fromUpstream,
   type HostContext,
   link,
   pkg,
@@ -36,8 +38,13 @@ const PLUGINS = '/usr/local/lib/docker/cli-plugins';
 
 function composeResources({ host, params: options }: Context, engine: Engine): readonly Declared[] {
   if (options.compose !== undefined) {
+    const compose = fromUpstream(options.compose, (version) => {
+      const file = `docker-compose-linux-${architectureOf(host, { amd64: 'x86_64', arm64: 'aarch64' })}`;
+      const url = `https://github.com/docker/compose/releases/download/v${version}/${file}`;
+      return { url, checksums: `${url}.sha256` };
+    });
     return [
-      artifact('/opt/docker-compose', { ...options.compose, format: 'file', ...KEPT }),
+      artifact('/opt/docker-compose', { ...compose, format: 'file', ...KEPT }),
       directory('/usr/local/lib/docker', KEPT),
       directory(PLUGINS, KEPT),
       link(`${PLUGINS}/docker-compose`, { target: '/opt/docker-compose/current/docker-compose', ...KEPT }),

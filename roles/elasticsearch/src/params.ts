@@ -17,7 +17,7 @@ const setting = z
 /** Above this size the JVM cannot compress object pointers, so a larger heap holds less. */
 export const MAX_HEAP_BYTES = 31 * 2 ** 30;
 
-/** Server release archive. Without `url`, it is fetched from the controller (see `controller artifacts add`). */
+/** Server release archive. A `version` alone selects Elastic's or OpenSearch's. */
 const release = { ...releaseParam.shape, version: z.string().regex(/^[0-9A-Za-z][0-9A-Za-z._+-]*$/) };
 
 const absolutePath = (message: string) => z.string().regex(/^(\/[A-Za-z0-9_][A-Za-z0-9._-]*)+$/, message);
@@ -150,12 +150,12 @@ export const params = z.object({
   nodes: z.record(z.string(), node).default({}),
   /**
    * Plugins by name: a zip file for exactly this server version, or `'bundled'` if the server's archive includes it.
-   * @example { 'analysis-icu': { sha256: '5d1f…' } }
+   * @example { 'analysis-icu': { url: 'https://artifacts.elastic.co/downloads/elasticsearch-plugins/analysis-icu/analysis-icu-8.19.21.zip' } }
    */
   plugins: z
     .record(
       z.string().regex(/^[a-z0-9][a-z0-9._-]{0,99}$/, 'expected a plugin name like analysis-icu'),
-      z.union([z.literal('bundled'), z.strictObject({ sha256: release.sha256, url: release.url })]),
+      z.union([z.literal('bundled'), releaseParam.pick({ sha256: true, url: true, checksums: true }).strict()]),
     )
     .default({}),
   ports: z.object({ http: port.default(9200), transport: port.default(9300) }).prefault({}),

@@ -1,4 +1,4 @@
-import { artifact, command, type Declared, shellScript } from '@rolecall/roles';
+import { artifact, command, type Declared, locked, shellScript } from '@rolecall/roles';
 import { productOf, variables } from './config.ts';
 import type { Params } from './params.ts';
 import { ACCOUNT, CONFIG, programsOf } from './paths.ts';
@@ -7,7 +7,7 @@ const PLUGINS = shellScript(new URL('./plugins.sh', import.meta.url));
 const DOWNLOADS = '/opt/elasticsearch-plugins';
 
 const downloadsOf = ({ plugins }: Params) =>
-  Object.entries(plugins).flatMap(([name, plugin]) => (plugin === 'bundled' ? [] : [{ name, ...plugin }]));
+  Object.entries(plugins).flatMap(([name, plugin]) => (plugin === 'bundled' ? [] : [{ name, ...locked(plugin) }]));
 
 /** Lines for the settings file, so that adding, changing or removing a plugin restarts the server. */
 export const pluginComments = (params: Params): string =>
@@ -18,7 +18,7 @@ export const pluginComments = (params: Params): string =>
 
 function pluginCommand(name: string, scope: 'add' | 'match', params: Params): Declared {
   const declared = Object.entries(params.plugins).map(
-    ([name, plugin]) => `${name}=${plugin === 'bundled' ? plugin : plugin.sha256}`,
+    ([name, plugin]) => `${name}=${plugin === 'bundled' ? plugin : locked(plugin).sha256}`,
   );
   const server = [programsOf(params.server.version), productOf(params).program];
   const script = (task: string) => ['sh', '-c', PLUGINS, 'plugins', task, scope, ...server, ...declared];

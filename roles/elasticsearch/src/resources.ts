@@ -6,6 +6,7 @@ import {
   type Declared,
   directory,
   file,
+  fromUpstream,
   type Host,
   type HostContext,
   installStartGuards,
@@ -65,6 +66,7 @@ import { seriesOf } from './series.ts';
 import { checkBackupDirectory, withBackupAccess } from './snapshots/backups-setting.ts';
 import { repositoryDirectories, s3Access } from './snapshots/resources.ts';
 import type { Decision } from './topology.ts';
+import { upstream } from './upstream.ts';
 import { requireUpgradeRecipe } from './version.ts';
 
 type Context = HostContext<Params> & Decided<Decision>;
@@ -72,12 +74,12 @@ type Context = HostContext<Params> & Decided<Decision>;
 const MINUTE_MS = 60_000;
 
 /** Installs the server and its Java alongside the running version. */
-export function programs({ server, java }: Params): readonly Declared[] {
-  const { version, sha256, url, format, strip } = server;
+export function programs(host: Host, { server, java }: Params): readonly Declared[] {
+  const { version, sha256, url, checksums, format, strip } = fromUpstream(server, () => upstream(server, host));
   return [
     ...(java?.package === undefined ? [] : [pkg(java.package)]),
     // The running version must survive several attempts to upgrade it.
-    artifact(RELEASES, { version, sha256, url, format, strip, link: false, keep: 5 }),
+    artifact(RELEASES, { version, sha256, url, checksums, format, strip, link: false, keep: 5 }),
   ];
 }
 
@@ -212,7 +214,7 @@ export function resources(shared: Context): readonly Declared[] {
   const context = { ...shared, params: paramsOn(shared.host, withBackupAccess(shared)) };
   const { params, host, peers, decided } = context;
   requireUpgradeRecipe(context);
-  const installed = programs(params);
+  const installed = programs(host, params);
   const conf = configuration(host, params);
   const daemon = unit('elasticsearch.service', { content: unitText(params) });
   const s3 = s3Access(params.snapshots);

@@ -173,9 +173,9 @@ export const elasticsearch = defineRole({
     // Nodes with certificates from different CAs cannot communicate.
     'use of existing certificates': securityOf(params)?.tls !== undefined,
   }),
-  stage: ({ params, decided }) => [
+  stage: ({ host, params, decided }) => [
     user(ACCOUNT, { system: true }),
-    ...programs(params),
+    ...programs(host, params),
     checkReleaseOrder(params, decided),
     ...newPlugins(params),
   ],

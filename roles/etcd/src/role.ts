@@ -55,6 +55,7 @@ import { planSummary } from './plan-summary.ts';
 import { decommission, move, replace, upgrade } from './recipes.ts';
 import { readFound } from './take-over.ts';
 import { checkEtcdHealth, type Decision, decide, order } from './topology.ts';
+import { fromEtcdUpstream } from './upstream.ts';
 
 const HOUR_MS = 3_600_000;
 /** A generous limit, because the member script detects stalls itself. */
@@ -111,7 +112,7 @@ const beforeMembers = ({ params, host, decided }: Omit<Context, 'use' | 'peers'>
 /** Returns the resources that restart the member when they change. */
 function settings(host: Host, params: Params): readonly Declared[] {
   return [
-    artifact(RELEASE, params.release),
+    artifact(RELEASE, fromEtcdUpstream(host, params.release)),
     file(TLS.authority, { content: params.authority?.certificate ?? servicesAuthority }),
     file(CONFIG, { seed: configSeed(params), keys: configKeys(host, params), format: 'yaml' }),
     unit('etcd.service', { content: unitText(params) }),

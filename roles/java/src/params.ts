@@ -14,10 +14,7 @@ export const params = z
     package: z
       .object({ name: z.string(), home: z.string().regex(/^\/[^\s]+$/, 'must be an absolute path') })
       .optional(),
-    /**
-     * Runtime archive to install instead of a package. Without `url`, it is fetched from the controller (see
-     * `controller artifacts add`).
-     */
+    /** Runtime archive to install instead of a package. A `version` alone, such as 17.0.17+10, selects Temurin's JRE. */
     release: releaseParam.optional(),
   })
   .refine((given) => given.package === undefined || given.release === undefined, {

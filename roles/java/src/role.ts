@@ -5,6 +5,7 @@ import {
   type Declared,
   defineRole,
   distributionOf,
+  fromUpstream,
   type Host,
   link,
   liveSettings,
@@ -14,6 +15,7 @@ import {
 } from '@rolecall/roles';
 import { packagedVersions } from './distributions.ts';
 import { type Params, params } from './params.ts';
+import { temurin } from './upstream.ts';
 
 /** Returns the stable home directory for this Java version, regardless of how it is installed. */
 const homeOf = ({ version }: Params): string => `/opt/java-${version}`;
@@ -44,9 +46,9 @@ function requireAvailable({ facts: { os } }: Host, given: Params): readonly Decl
     assert(`a package of Java ${given.version} is available`, {
       command: ['sh', '-c', IS_AVAILABLE, 'sh', `openjdk-${given.version}-jre-headless`],
       hint:
-        `${os.id} ${os.version} has Java ${offered.join(' and ')}, but not ${given.version}. Download a JRE archive, for ` +
-        'example from https://adoptium.net, pass it to `controller artifacts add`, and set release: { version, sha256 } ' +
-        'in the java role. To use a package from another repository, set package: { name, home }.',
+        `${os.id} ${os.version} has Java ${offered.join(' and ')}, but not ${given.version}. In the java role, name a release from ` +
+        "https://adoptium.net, such as release: { version: '17.0.17+10' }. " +
+        'To use a package from another repository, set package: { name, home }.',
     }),
   ];
 }
@@ -59,7 +61,13 @@ function source(host: Host, given: Params): { readonly installer: Declared; read
     return { installer: pkg(name), target: home };
   }
   const installDir = releasesOf(given);
-  return { installer: artifact(installDir, release), target: `${installDir}/current` };
+  return {
+    installer: artifact(
+      installDir,
+      fromUpstream(release, (name) => temurin(name, host)),
+    ),
+    target: `${installDir}/current`,
+  };
 }
 
 const IS_VERSION = programText(new URL('./is-version.sh', import.meta.url));

@@ -1,11 +1,14 @@
 import {
+  architectureOf,
   artifact,
   type Declared,
   type DiagnosticText,
   diagnostic,
   directory,
   file,
+  fromUpstream,
   type Host,
+  type Published,
   pkg,
   service,
   unit,
@@ -41,18 +44,27 @@ export function pinningWarnings(
   return [diagnostic('images_not_pinned', message)];
 }
 
+function upstream(version: string, host: Host): Published {
+  const file = `containerd-${version}-linux-${architectureOf(host)}.tar.gz`;
+  const url = `https://github.com/containerd/containerd/releases/download/v${version}/${file}`;
+  return { url, checksums: `${url}.sha256sum` };
+}
+
 /** With an archive, the package still provides the unit, runc and ctr. */
-const fromArchive = ({ containerd: { release } }: NodeParams): readonly Declared[] =>
+const fromArchive = (host: Host, { containerd: { release } }: NodeParams): readonly Declared[] =>
   release === undefined
     ? []
     : [
-        artifact(CONTAINERD_RELEASE, release),
+        artifact(
+          CONTAINERD_RELEASE,
+          fromUpstream(release, (version) => upstream(version, host)),
+        ),
         unit('containerd.service', { dropIn: 'rolecall', content: ARCHIVE_DROP_IN }),
       ];
 
 /** Configures and runs containerd. */
-export function containerd(params: NodeParams, network: Network): readonly Declared[] {
-  const archive = fromArchive(params);
+export function containerd(host: Host, params: NodeParams, network: Network): readonly Declared[] {
+  const archive = fromArchive(host, params);
   const config = file('/etc/containerd/config.toml', { content: containerdConfig(params, network) });
   return [
     ...archive,

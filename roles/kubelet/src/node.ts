@@ -1,17 +1,21 @@
 import {
+  architectureOf,
   artifact,
   assert,
   byFamily,
   certificate,
   command,
   type Declared,
+  type Download,
   directory,
   distributionOf,
   file,
+  fromUpstream,
   type Host,
   hostInUrl,
   kernelModule,
   link,
+  locked,
   pkg,
   scriptsContext,
   servicesAuthority,
@@ -71,10 +75,8 @@ const KERNEL = {
 const LOAD_MS = 1_800_000;
 
 /** Fetches an image archive and loads it into containerd. */
-export function images(
-  category: string,
-  { sha256, url }: { readonly sha256: string; readonly url?: string | undefined },
-): readonly Declared[] {
+export function images(category: string, archive: Download): readonly Declared[] {
+  const { sha256, url } = locked(archive);
   const path = `${IMAGES}/${category}`;
   return [
     artifact(path, {
@@ -95,7 +97,14 @@ export function images(
   ];
 }
 
-const release = ({ release: archive }: NodeParams): Declared => artifact(RELEASE, archive);
+const release = ({ host, params }: Becoming): Declared =>
+  artifact(
+    RELEASE,
+    fromUpstream(params.release, (version) => {
+      const url = `https://dl.k8s.io/v${version}/kubernetes-node-linux-${architectureOf(host)}.tar.gz`;
+      return { url, checksums: `${url}.sha512` };
+    }),
+  );
 
 /** The cluster information that a host needs before joining. */
 export type Cluster = Pick<Join, 'endpoint' | 'hosts' | 'tokens' | 'network' | 'ranges'>;
@@ -190,8 +199,8 @@ export const prepared = (setup: Becoming): readonly Declared[] => [
   ...kernel(),
   ...endpointAddresses(setup.cluster.hosts),
   ...hostNetwork(setup.cluster.network),
-  ...containerd(setup.params, setup.cluster.network),
-  release(setup.params),
+  ...containerd(setup.host, setup.params, setup.cluster.network),
+  release(setup),
   ...['kubeadm', 'kubectl', 'kubelet'].map((name) => link(`/usr/local/bin/${name}`, { target: `${PROGRAMS}/${name}` })),
   ...joinCertificate(setup),
   directory('/etc/kubernetes/kubelet.conf.d'),

@@ -1,6 +1,7 @@
 import { duration, releaseParam, z } from '@rolecall/roles';
 
 const sha256 = z.string().regex(/^[0-9a-f]{64}$/, 'expected a SHA-256 checksum in lowercase hexadecimal');
+const lockable = releaseParam.shape.sha256.pipe(sha256);
 const quantity = z.string().regex(/^[0-9]+(\.[0-9]+)?(m|Ki|Mi|Gi)?$/, 'expected a quantity like 500m or 512Mi');
 const label = z
   .string()
@@ -21,11 +22,11 @@ const mayLabel = (name: string): boolean =>
   /^((kubelet|node)\.kubernetes\.io\/|topology\.kubernetes\.io\/(zone|region)$)/.test(name);
 
 /** A file that hosts download from `url`, or from the controller if there is none. */
-export const archive = z.object({ sha256, url: z.string().optional() });
+export const archive = z.object({ sha256: lockable, url: z.string().optional() });
 
 /** Parameters shared by workers and control planes. */
 export const nodeFields = {
-  /** Upstream node archive, with kubeadm, kubelet and kubectl. */
+  /** Upstream node archive, with kubeadm, kubelet and kubectl. A `version` is enough. */
   release: releaseParam.extend({
     version: z
       .string()
@@ -33,7 +34,7 @@ export const nodeFields = {
         /^1\.(3[1-9]|[4-9][0-9])\.[0-9]+$/,
         'expected a version like 1.34.4 (the kubeadm configuration requires 1.31 or later)',
       ),
-    sha256,
+    sha256: lockable,
     /**
      * Number of leading directories to strip. The upstream archive has three.
      * @default 3
@@ -52,7 +53,10 @@ export const nodeFields = {
       package: z.enum(['containerd', 'containerd.io']).optional(),
       /** Upstream's release archive, to run instead of the version in the package. */
       release: releaseParam
-        .extend({ version: z.string().regex(/^[0-9]+\.[0-9]+\.[0-9]+$/, 'expected a version like 2.2.10'), sha256 })
+        .extend({
+          version: z.string().regex(/^[0-9]+\.[0-9]+\.[0-9]+$/, 'expected a version like 2.2.10'),
+          sha256: lockable,
+        })
         .optional(),
     })
     .prefault({}),

@@ -1,4 +1,4 @@
-import { artifact, type Declared, defineRole, directory, kindFunction, z } from '@rolecall/roles';
+import { artifact, type Declared, defineRole, directory, kindFunction, locked, releaseParam, z } from '@rolecall/roles';
 import { type Manifest, named } from './generated-name.ts';
 import { manifest, object } from './kinds/object/resource.ts';
 import { release } from './kinds/release/resource.ts';
@@ -49,11 +49,11 @@ export const kubernetesObjects = defineRole({
 
 const CHARTS = '/var/lib/rolecall-charts';
 
-const archive = z.object({ sha256: z.string().regex(/^[0-9a-f]{64}$/, 'a checksum must be 64 hexadecimal digits') });
+const archive = releaseParam.pick({ sha256: true, url: true, checksums: true }).strict();
 const { name: releaseName, namespace, chart, version, values, timeoutMs } = release.params.shape;
 
 /**
- * Manages Helm releases from one host that can reach the cluster. A chart may be an archive stored on the controller.
+ * Manages Helm releases from one host that can reach the cluster. A chart may be an archive, at a `url` or on the controller.
  */
 export const helmReleases = defineRole({
   name: 'helm-releases',
@@ -71,15 +71,17 @@ export const helmReleases = defineRole({
       if (typeof source === 'string')
         return [helmRelease(entryName, { ...options, chart: source, kubeconfig: cluster })];
       const path = `${CHARTS}/${options.namespace}.${entryName}`;
+      const { sha256, url } = locked(source);
       return [
         // The digest is part of the version because a chart can change without a new version number.
         artifact(path, {
-          version: `${options.version}-${source.sha256.slice(0, 12)}`,
-          ...source,
+          version: `${options.version}-${sha256.slice(0, 12)}`,
+          sha256,
+          url,
           format: 'tar.gz',
           strip: 1,
         }),
-        helmRelease(entryName, { ...options, chart: `${path}/current`, digest: source.sha256, kubeconfig: cluster }),
+        helmRelease(entryName, { ...options, chart: `${path}/current`, digest: sha256, kubeconfig: cluster }),
       ];
     });
     return hasArchives ? [directory(CHARTS, { remove: 'made' }), ...all] : all;

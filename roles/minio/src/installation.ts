@@ -4,6 +4,7 @@ import {
   type Declared,
   directory,
   file,
+  fromUpstream,
   type Host,
   link,
   servicesAuthority,
@@ -13,6 +14,7 @@ import { clientKeys } from './config.ts';
 import type { Params } from './params.ts';
 import { ACCOUNT, CLIENT, CLIENT_CONFIG, CLIENT_FOLDER, SERVER } from './paths.ts';
 import type { Decision } from './topology.ts';
+import { upstream } from './upstream.ts';
 
 /** Readable only by the server and root. */
 export const SERVER_READABLE = { owner: 'root', group: ACCOUNT, mode: 0o640 } as const;
@@ -22,15 +24,13 @@ const SERVER_READABLE_DIR = { group: ACCOUNT, mode: 0o750 } as const;
 export const account = (host: Host, { retires }: Decision): Declared =>
   user(ACCOUNT, { system: true, ...(retires?.[host.name] === undefined && { home: '/var/lib/minio' }) });
 
-type Program = Params['release'];
-const release = (path: string, program: Program, current: boolean): Declared =>
-  artifact(path, { ...program, format: 'file', link: current });
-
 /** Declares the server and client binaries. If `current` is set, they replace the ones in use. */
-export const programs = (given: Params, current: boolean): readonly [server: Declared, client: Declared] => [
-  release(SERVER, given.release, current),
-  release(CLIENT, given.client, current),
-];
+export function programs(host: Host, given: Params, current: boolean): readonly [server: Declared, client: Declared] {
+  const server = fromUpstream(given.release, (version) => upstream('minio', version, host));
+  const mc = fromUpstream(given.client, (version) => upstream('mc', version, host));
+  const layout = { format: 'file', link: current } as const;
+  return [artifact(SERVER, { ...server, ...layout }), artifact(CLIENT, { ...mc, ...layout })];
+}
 
 /** Declares mc's configuration directory, including everything that mc would otherwise create itself. */
 export function client(given: Params): readonly Declared[] {

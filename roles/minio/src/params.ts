@@ -1,7 +1,7 @@
-import { bytes, secretParam, z } from '@rolecall/roles';
+import { bytes, releaseParam, secretParam, z } from '@rolecall/roles';
 
-/** A single binary. Without `url`, it is fetched from the controller (see `controller artifacts add`). */
-const program = z.strictObject({ version: z.string(), sha256: z.string(), url: z.string().optional() });
+/** A single binary. A `version` alone, such as RELEASE.2025-09-07T16-13-09Z, selects MinIO's. */
+const program = releaseParam.omit({ format: true, strip: true }).strict();
 
 const drive = z.string().regex(/^(\/[A-Za-z0-9_][A-Za-z0-9._-]*)+$/, 'a drive must be an absolute path without spaces');
 const drives = z.array(drive).min(1).max(64);

@@ -181,7 +181,7 @@ export const minio = defineRole({
     const isRootCompared = oldUnits !== undefined || (decided.retires !== undefined && !isMember);
     return [
       ...(oldUnits ? [checkOldServers(oldUnits, pools, params)] : []),
-      ...programs(params, false),
+      ...programs(host, params, false),
       ...checkOldCluster(host, pools, params, decided),
       ...(params.trialStart
         ? [
@@ -201,7 +201,7 @@ export const minio = defineRole({
   resources: (context) => {
     const { params, host, peers, decided } = context;
     const pools = poolsOf(params, peers);
-    const [server, ...others] = programs(params, true);
+    const [server, ...others] = programs(host, params, true);
     const [authority, ...certificates] = tlsFiles(host, params);
     // The server opens this file with O_NOATIME, which open(2) only allows for its owner.
     const poolsFile = file(POOLS, { content: poolsText(pools, params), owner: ACCOUNT, mode: 0o440 });

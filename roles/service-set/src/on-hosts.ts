@@ -88,8 +88,7 @@ export function resourcesOn(set: AnySet, member: Member): readonly Declared[] {
   const paths = serviceSetPaths(name);
   const running = processOn(set, member);
   const configFile = `${paths.settings}/${set.configFile}`;
-  const { version, sha256, url, format, strip } = params.release;
-  const release = artifact(paths.release, { version, sha256, url, format, strip });
+  const release = artifact(paths.release, params.release);
   const config = file(configFile, {
     content: set.config(running as never),
     owner: 'root',

@@ -49,9 +49,9 @@ function volume({ disk }: Params, host: Host): readonly Declared[] {
 }
 
 function program({ release }: Params): Declared {
-  const { version, sha256, url, format, strip } = release;
-  const layout = format === 'file' ? { as: 'waku' } : { strip };
-  return artifact(RELEASE, { version, sha256, url, format, ...layout });
+  const { strip, ...download } = release;
+  const layout = release.format === 'file' ? { as: 'waku' } : { strip };
+  return artifact(RELEASE, { ...download, ...layout });
 }
 
 /** Returns the nodes' public addresses, if they come from a site network. */

@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { artifact } from '../../artifacts/artifact.ts';
 import type { LabHost } from '../../lab/lab.ts';
 import type { CommandResult } from '../../lab/machine/command.ts';
-import { type ChangedSite, changedSite } from './changed-site.ts';
+import { type ChangedSite, changedSite, uploaded } from './changed-site.ts';
 import { addArtifacts, applySite } from './commands.ts';
 import { type Fleet, out, startFleet } from './fleet.ts';
 
@@ -78,4 +78,4 @@ export const smallExample = (
   sha256: string,
   changes: readonly (readonly [string, string])[],
 ): ChangedSite =>
-  changedSite(EXAMPLE, ['0'.repeat(64), sha256], ['5.0.9', VERSIONS[version]], ...changes, ["heap: '2GiB',", SMALL]);
+  changedSite(EXAMPLE, uploaded('5.0.9', sha256), ['5.0.9', VERSIONS[version]], ...changes, ["heap: '2GiB',", SMALL]);

@@ -16,10 +16,16 @@ export function changedSite(site: string, ...changes: readonly (readonly [from: 
   const files = join(dirname(site), 'files');
   if (existsSync(files)) cpSync(files, join(folder, 'files'), { recursive: true });
   const before = readFileSync(path, 'utf8');
-  for (const [from] of changes) if (!before.includes(from)) throw new Error(`${site} has no ${from}`);
-  writeFileSync(
-    path,
-    changes.reduce((text, [from, to]) => text.replaceAll(from, to), before),
-  );
+  const after = changes.reduce((text, [from, to]) => {
+    if (!before.includes(from) && !text.includes(from)) throw new Error(`${site} has no ${from}`);
+    return text.replaceAll(from, to);
+  }, before);
+  writeFileSync(path, after);
   return { path, [Symbol.dispose]: () => rmSync(folder, { recursive: true, force: true }) };
 }
+
+/** Returns the change that makes an example install an uploaded build instead of upstream's `version`. */
+export const uploaded = (version: string, sha256: string): readonly [from: string, to: string] => [
+  `version: '${version}'`,
+  `version: '${version}', sha256: '${sha256}'`,
+];

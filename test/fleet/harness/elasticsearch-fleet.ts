@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { artifact } from '../../artifacts/artifact.ts';
 import type { LabHost } from '../../lab/lab.ts';
 import type { CommandResult } from '../../lab/machine/command.ts';
-import { type ChangedSite, changedSite } from './changed-site.ts';
+import { type ChangedSite, changedSite, uploaded } from './changed-site.ts';
 import { addArtifacts, applySite } from './commands.ts';
 import { type Fleet, out, startFleet } from './fleet.ts';
 
@@ -55,7 +55,6 @@ export async function startElasticsearchFleet(
   await Promise.all(fleet.lab.hosts.map(prepare));
   await addArtifacts(fleet, server.path);
   const inLab: readonly (readonly [string, string])[] = [
-    ['0'.repeat(64), server.sha256],
     ["product: 'elasticsearch',", `product: '${product}', format: 'zip',`],
     ['indices: {', `${LAB_PARAMS}, indices: {`],
   ];
@@ -65,7 +64,7 @@ export async function startElasticsearchFleet(
     site: (...changes) => {
       const hasSettings = changes.some(([, to]) => to.includes('settings: {'));
       const heap = `heap: '256MiB',${hasSettings ? '' : ` ${ANY_DISK},`}`;
-      return changedSite(EXAMPLE, ...changes, ["heap: '1GiB',", heap], ...inLab);
+      return changedSite(EXAMPLE, uploaded('8.19.21', server.sha256), ...changes, ["heap: '1GiB',", heap], ...inLab);
     },
     apply: (site, ...args) => applySite(fleet, site, ...args),
     get: (host, path) =>

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { artifact } from '../../artifacts/artifact.ts';
 import type { CommandResult } from '../../lab/machine/command.ts';
-import { type ChangedSite, changedSite } from './changed-site.ts';
+import { type ChangedSite, changedSite, uploaded } from './changed-site.ts';
 import { addArtifacts, applySite } from './commands.ts';
 import { type Fleet, out, startFleet } from './fleet.ts';
 
@@ -36,7 +36,7 @@ export async function startEtcdFleet(
   await addArtifacts(fleet, release.path);
   return {
     fleet,
-    site: (...changes) => changedSite(EXAMPLE, ['0'.repeat(64), release.sha256], ...changes),
+    site: (...changes) => changedSite(EXAMPLE, uploaded('3.6.16', release.sha256), ...changes),
     apply: (site, ...args) => applySite(fleet, site, ...args),
     etcdctl: (host, ...args) => out(fleet.host(host), ...etcdctlOn(...args)),
     leads: async (host) =>

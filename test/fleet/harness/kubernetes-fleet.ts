@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { artifact } from '../../artifacts/artifact.ts';
 import type { LabHost } from '../../lab/lab.ts';
-import { type ChangedSite, changedSite } from './changed-site.ts';
+import { type ChangedSite, changedSite, uploaded } from './changed-site.ts';
 import { addArtifacts } from './commands.ts';
 import { type Fleet, out, startFleet } from './fleet.ts';
 
@@ -86,20 +86,22 @@ const FORMER: readonly Change[] = [
 
 const VERSION_CHANGES = { '': [], '-before': FORMER, '-next': [['1.34.3', '1.35.4']] } as const;
 
-/** Uploads a version's artifacts and returns the replacements that adapt the example to it. */
-async function uploadVersion(fleet: Fleet, suffix: keyof typeof VERSION_CHANGES): Promise<readonly Change[]> {
+/** Uploads a version's artifacts, and returns a function that adapts the example to them. */
+async function uploadVersion(fleet: Fleet, suffix: keyof typeof VERSION_CHANGES): Promise<KubernetesFleet['site']> {
   const release = await artifact(`kubernetes-node${suffix}`);
   const images = await artifact(`kubernetes-node-images${suffix}`);
   const controlPlaneImages = await artifact(`kubernetes-control-plane-images${suffix}`);
   await addArtifacts(fleet, release.path, images.path, controlPlaneImages.path);
-  return [
-    ['0'.repeat(64), release.sha256],
-    ['1'.repeat(64), images.sha256],
-    ['2'.repeat(64), controlPlaneImages.sha256],
-    ['const node = {', `const node = { ${NODE}`],
-    ['{ ...node, controlPlaneImages', `{ ...node, ${PROXY} controlPlaneImages`],
-    ...VERSION_CHANGES[suffix],
-  ];
+  return (...changes) =>
+    changedSite(
+      EXAMPLE,
+      uploaded('1.34.3', release.sha256),
+      ['} as const;', `, images: { sha256: '${images.sha256}' } } as const;`],
+      ['...node });', `${PROXY} controlPlaneImages: { sha256: '${controlPlaneImages.sha256}' }, ...node });`],
+      ...changes,
+      ['const node = {', `const node = { ${NODE}`],
+      ...VERSION_CHANGES[suffix],
+    );
 }
 
 /**
@@ -112,12 +114,12 @@ export async function startKubernetesFleet(
   const fleet = await startFleet({ hosts, cachedPackages: PACKAGES });
   try {
     await Promise.all(fleet.lab.hosts.map(asMachine));
-    const versionChanges = await uploadVersion(fleet, version === 'former' ? '-before' : '');
+    const site = await uploadVersion(fleet, version === 'former' ? '-before' : '');
     return {
       fleet,
-      site: (...changes) => changedSite(EXAMPLE, ...changes, ...versionChanges),
-      formerVersion: async (...changes) => changedSite(EXAMPLE, ...changes, ...(await uploadVersion(fleet, '-before'))),
-      nextVersion: async (...changes) => changedSite(EXAMPLE, ...changes, ...(await uploadVersion(fleet, '-next'))),
+      site,
+      formerVersion: async (...changes) => (await uploadVersion(fleet, '-before'))(...changes),
+      nextVersion: async (...changes) => (await uploadVersion(fleet, '-next'))(...changes),
       kubectl: (...args) =>
         out(
           fleet.host(CONTROL_PLANE),

@@ -15,7 +15,7 @@ export const lines = (text: string): readonly string[] => text.split('\n').filte
 export async function withBackups(fleet: Fleet): Promise<readonly [from: string, to: string]> {
   const { path, sha256 } = await artifact('etcd');
   await addArtifacts(fleet, path);
-  return ['controlPlaneImages });', `controlPlaneImages, etcdRelease: { version: '3.6.16', sha256: '${sha256}' } });`];
+  return ['...node });', `...node, etcdRelease: { version: '3.6.16', sha256: '${sha256}' } });`];
 }
 
 /** Creates a Deployment of idle pods. `podSpec` is added to their specification. */

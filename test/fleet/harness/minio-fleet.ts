@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { artifact } from '../../artifacts/artifact.ts';
 import type { CommandResult } from '../../lab/machine/command.ts';
-import { type ChangedSite, changedSite } from './changed-site.ts';
+import { type ChangedSite, changedSite, uploaded } from './changed-site.ts';
 import { addArtifacts, applySite } from './commands.ts';
 import { type Fleet, out, startFleet } from './fleet.ts';
 
@@ -9,6 +9,8 @@ import { type Fleet, out, startFleet } from './fleet.ts';
 const EXAMPLE = join(import.meta.dirname, '../../../examples/minio/site.ts');
 /** By default, the server checks dl.min.io for new releases when it starts. */
 const NO_UPDATE_CHECK = ['settings: { ', "settings: { MINIO_UPDATE: 'off', "] as const;
+export const SERVER_VERSION = 'RELEASE.2025-09-07T16-13-09Z';
+export const CLIENT_VERSION = 'RELEASE.2025-08-13T08-35-41Z';
 export const HOSTS = ['m-1', 'm-2', 'm-3'] as const;
 
 export interface MinioFleet {
@@ -36,10 +38,10 @@ export async function startMinioFleet(hosts: readonly string[] = HOSTS): Promise
     site: (...changes) =>
       changedSite(
         EXAMPLE,
+        uploaded(SERVER_VERSION, server.sha256),
+        uploaded(CLIENT_VERSION, client.sha256),
         ...changes,
         NO_UPDATE_CHECK,
-        ['0'.repeat(64), server.sha256],
-        ['1'.repeat(64), client.sha256],
       ),
     apply: (site, ...args) => applySite(fleet, site, ...args),
     mc: (host, ...args) => out(fleet.host(host), 'mc', '--config-dir', '/etc/minio/mc', '--json', ...args),

@@ -11,9 +11,9 @@ const EXAMPLE = join(import.meta.dirname, '../../../examples/restund/site.ts');
 export const RELAYS = ['relay-1', 'relay-2'] as const;
 /** The host that runs the TURN client, and a service that must not be reachable from outside. */
 export const OUTSIDE = 'outside';
-/** The placeholder image in the example site. */
+/** The image in the example site. */
 const IMAGE = `server: 'coturn',
-      image: 'docker.io/coturn/coturn@sha256:${'0'.repeat(64)}',`;
+      image: 'docker.io/coturn/coturn:4.6.3',`;
 export const SECRET = 'the-secret-of-this-test';
 
 export interface RestundFleet {

@@ -38,7 +38,11 @@ export async function temporalOn(fleet: Fleet): Promise<TemporalFleet> {
   return {
     fleet,
     async cli(mode, verb = 'apply', ...args) {
-      using site = changedSite(join(EXAMPLES, `${mode}.ts`), ['0'.repeat(64), sha256], ["from './", "from '../"]);
+      const built = [
+        "import { release } from './release.ts';",
+        `const release = { version: '1.28.1', sha256: '${sha256}' };`,
+      ] as const;
+      using site = changedSite(join(EXAMPLES, `${mode}.ts`), built, ["from './", "from '../"]);
       return await succeed(fleet, [verb, site.path, ...args], { timeoutMs: 900_000 });
     },
     makeNamespace: (address) =>

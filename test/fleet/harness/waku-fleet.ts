@@ -7,6 +7,8 @@ import { type Fleet, out, startFleet, until } from './fleet.ts';
 
 /** The example site. Hosts download the real binary from the controller. */
 const EXAMPLE = join(import.meta.dirname, '../../../examples/waku/site.ts');
+/** How the examples name the binary. */
+export const WAKU_URL = "url: 'https://files.example.net/waku-0.10.1'";
 export const HOSTS = ['node-1', 'node-2', 'node-3'] as const;
 
 const SHARD = '/waku/2/rs/16/0';
@@ -42,7 +44,7 @@ export async function startWakuFleet(hosts: readonly string[]): Promise<WakuFlee
   const messages = `/relay/v1/messages/${encodeURIComponent(SHARD)}`;
   return {
     fleet,
-    site: (...changes) => changedSite(EXAMPLE, ...changes, ['0'.repeat(64), program.sha256]),
+    site: (...changes) => changedSite(EXAMPLE, ...changes, [WAKU_URL, `sha256: '${program.sha256}'`]),
     apply: (site, ...args) => applySite(fleet, site, ...args),
     idOf: async (host) => /\/p2p\/(\w+)/.exec(await rest(host, '/debug/v1/info'))?.[1] ?? '',
     pass: async (from, to, text) => {

@@ -24,8 +24,6 @@ const BUILDS: Readonly<Record<string, ArtifactName>> = {
   etcd: 'etcd',
   helm: 'helm-3.19',
   release: 'kubernetes-node',
-  images: 'kubernetes-node-images',
-  controlPlaneImages: 'kubernetes-control-plane-images',
 };
 
 /** Adapts the site to the resources and limits of a lab host, which has only Debian's packages. */
@@ -70,22 +68,29 @@ export async function copyExample(site: string, relay: RelayImage): Promise<Exam
   for (const [key, name] of Object.entries(BUILDS)) archives[key] = (await artifact(name)).path;
   const folder = mkdtempSync(join(EXAMPLES, 'changed-'));
   cpSync(join(EXAMPLES, 'wire'), folder, { recursive: true });
-  archives.redis = await redisChart(folder);
-  archives.rabbitmq = await rabbitmqChart(folder);
-  const sftd = await sftdImage(folder);
-  const checksums = Object.entries(archives).map(
-    async ([key, path]): Promise<Change> => [new RegExp(`( ${key}: .*)NOT_YET`), `$1'${await checksum(path)}'`],
+  const releases = Object.entries(archives).map(
+    async ([key, path]): Promise<Change> => [
+      new RegExp(`( ${key}: \\{ version: '[^']+')(, url: \\w+, checksums: [^, ]+)?`),
+      `$1, sha256: '${await checksum(path)}'`,
+    ],
   );
+  const [redis, rabbitmq, sftd] = [await redisChart(folder), await rabbitmqChart(folder), await sftdImage(folder)];
+  const images = await artifact('kubernetes-node-images');
+  const planeImages = await artifact('kubernetes-control-plane-images');
   edit(folder, [
-    ...(await Promise.all(checksums)),
+    ...(await Promise.all(releases)),
+    [/url: .*databases-ephemeral.*`/, `sha256: '${await checksum(redis)}'`],
+    [/url: .*rabbitmq.*`/, `sha256: '${await checksum(rabbitmq)}'`],
+    ['export const NODE = {', `$& images: { sha256: '${images.sha256}' },`],
+    ['export const CONTROL_PLANE = {', `$& controlPlaneImages: { sha256: '${planeImages.sha256}' },`],
     [/restund: \{ image: .*/, `restund: { ${relay.params} },`],
     [/sftd: \{ image: .*/, `sftd: ${await sftdParams(sftd)},`],
-    [/const NOT_YET.*/, ''],
+    [/^const (ELASTICSEARCH|HELM|CHART_SERVER) = .*/gm, ''],
     ...FOR_LAB_HOSTS,
   ]);
   return {
     path: join(folder, `${site}.ts`),
-    archives: [...Object.values(archives), sftd, relay.path],
+    archives: [...Object.values(archives), redis, rabbitmq, images.path, planeImages.path, sftd, relay.path],
     [Symbol.dispose]: () => rmSync(folder, { recursive: true, force: true }),
   };
 }

@@ -15,3 +15,9 @@ export function fetchThroughProxy(url: URL, init: RequestInit): Promise<Response
     restore();
   }
 }
+
+export const isLoopback = ({ hostname }: URL): boolean => /^(localhost|127(\.\d+){3}|\[::1\])$/.test(hostname);
+
+/** `fetch` only says "fetch failed", and has the reason in `cause`. */
+export const reasonOf = (error: unknown): string =>
+  ((error instanceof Error && error.cause instanceof Error ? error.cause : error) as Error).message;

@@ -6,8 +6,9 @@ import { pipeline } from 'node:stream/promises';
 import { setTimeout as pause } from 'node:timers/promises';
 import { cacheFolder } from '@rolecall/compiler/content-cache';
 import { backoffMs } from '@rolecall/protocol/backoff';
+import { sizeText } from '@rolecall/protocol/byte-size';
 import { ControllerError } from '@rolecall/protocol/controller-error';
-import { fetchThroughProxy } from './fetch-through-proxy.ts';
+import { fetchThroughProxy, reasonOf } from './fetch-through-proxy.ts';
 import type { OnSent } from './send.ts';
 
 /** Maximum number of consecutive attempts that make no progress. */
@@ -25,10 +26,14 @@ export interface Fetched {
 
 /** A permanent failure that is not worth retrying. */
 class Refused extends Error {}
+class Missing extends Refused {}
 
-/** `isKnown` is true if the caller verifies a checksum afterwards, which makes it safe to resume without an ETag. */
 export interface Expectation {
+  /** True if the caller verifies a checksum afterwards, which makes it safe to resume without an ETag. */
   readonly isKnown: boolean;
+  readonly maxBytes?: number;
+  /** The hint if the server does not have the file. */
+  readonly ifMissing?: string;
 }
 
 /** Downloads a URL to a file, resuming an earlier partial download if the content has not changed. */
@@ -44,7 +49,7 @@ export async function fetchUrl(url: URL, expected: Expectation, onFetched: OnSen
       return { path, drop };
     } catch (cause) {
       if (sizeOf(path) > before) attempt = 0;
-      if (cause instanceof Refused || attempt === MAX_ATTEMPTS) throw notFetched(url, cause);
+      if (cause instanceof Refused || attempt === MAX_ATTEMPTS) throw notFetched(url, expected, cause);
     }
     const delayMs = backoffMs(attempt, INITIAL_BACKOFF_MS, MAX_BACKOFF_MS);
     await pause(delayMs * (0.5 + Math.random() / 2));
@@ -56,7 +61,12 @@ const sizeOf = (path: string): number => statSync(path, { throwIfNoEntry: false 
 /** Path of the sidecar file that stores the download's ETag, which is needed to resume. */
 const tagOf = (path: string): string => `${path}.tag`;
 
-async function fetchRest(url: URL, path: string, { isKnown }: Expectation, onFetched: OnSent): Promise<void> {
+async function fetchRest(
+  url: URL,
+  path: string,
+  { isKnown, maxBytes = Infinity }: Expectation,
+  onFetched: OnSent,
+): Promise<void> {
   const tag = existsSync(tagOf(path)) ? readFileSync(tagOf(path), 'utf8') : '';
   const from = tag === '' && !isKnown ? 0 : sizeOf(path);
   const idle = new AbortController();
@@ -79,6 +89,7 @@ async function fetchRest(url: URL, path: string, { isKnown }: Expectation, onFet
       return isKnown ? undefined : discardPartial(path);
     }
     await saveResponse(response, path, from, (bytes) => {
+      if (bytes > maxBytes) throw new Refused(`it is larger than ${sizeText(maxBytes)}`);
       resetIdleTimer();
       onFetched(bytes);
     });
@@ -91,6 +102,7 @@ async function saveResponse(response: Response, path: string, from: number, onFe
   if (response.status !== 200 && response.status !== 206) {
     await response.body?.cancel();
     const why = `the server returned ${response.status}`;
+    if (response.status === 404 || response.status === 410) throw new Missing(why);
     throw response.status >= 500 || response.status === 429 || response.status === 408
       ? new Error(why)
       : new Refused(why);
@@ -125,10 +137,16 @@ function discardPartial(path: string): never {
   throw new Error('the file on the server is smaller than the partial download');
 }
 
-function notFetched({ origin, pathname }: URL, cause: unknown): ControllerError {
-  const { message } = (cause instanceof Error && cause.cause instanceof Error ? cause.cause : cause) as Error;
-  return new ControllerError('not_fetched', `failed to download ${origin}${pathname}: ${message}`, {
-    hint: 'run the command again; the download will resume if the server supports it',
+function notFetched(
+  { origin, pathname }: URL,
+  { ifMissing = 'check the address' }: Expectation,
+  cause: unknown,
+): ControllerError {
+  return new ControllerError('not_fetched', `failed to download ${origin}${pathname}: ${reasonOf(cause)}`, {
+    hint:
+      cause instanceof Missing
+        ? ifMissing
+        : 'check the network, and run the command again; the download will resume if the server supports it',
     cause,
   });
 }

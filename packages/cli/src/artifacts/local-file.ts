@@ -29,15 +29,15 @@ export async function localFile(path: string, expectedHash: string | undefined):
       hint: "host it on a web server and set the artifact's `url`",
     });
   }
-  const sha256 = await checksumOf(path);
+  const sha256 = (await checksumOf(path)) as Sha256;
   if (expectedHash === undefined || expectedHash === sha256) return { path, size: stats.size, sha256 };
   throw new ControllerError('wrong_hash', `checksum mismatch for ${path}: expected ${expectedHash}, got ${sha256}`, {
     hint: 'nothing was stored; find out why the file changed',
   });
 }
 
-async function checksumOf(path: string): Promise<Sha256> {
-  const hash = createHash('sha256');
+export async function checksumOf(path: string, algorithm = 'sha256'): Promise<string> {
+  const hash = createHash(algorithm);
   for await (const chunk of createReadStream(path)) hash.update(chunk as Buffer);
-  return hash.digest('hex') as Sha256;
+  return hash.digest('hex');
 }

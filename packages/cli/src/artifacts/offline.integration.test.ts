@@ -109,8 +109,7 @@ test('exports what hosts that are not yet enrolled will download, and reports wh
   ]);
   expect(made.stderr).toContain('not included: image docker.io/library/nginx@sha256:ccc');
   expect(made.stderr).not.toContain('registry.example/shop');
-  expect(made.stderr).toContain('not included: 1 packages');
-  expect(made.stderr.match(/\w+(?=, which only a stage declares)/g)).toEqual(['rsync']);
+  expect(made.stderr).toContain('not included: 2 packages');
   expect(made.stderr).toContain('the hosts of app were not queried');
   expect(made.stdout).toContain(hashOf(readFileSync(out)));
 

@@ -5,6 +5,7 @@ import { ControllerError } from '@rolecall/protocol/controller-error';
 import { since } from '@rolecall/protocol/since';
 import { type AddOptions, addArtifacts } from '../artifacts/add.ts';
 import type { ExportOptions } from '../artifacts/export.ts';
+import type { LockOptions } from '../artifacts/lock.ts';
 import { type Client, RefusedError } from '../client/client.ts';
 import { confirm } from '../confirm.ts';
 import type { Context } from '../context.ts';
@@ -15,6 +16,7 @@ import { openClient } from '../open.ts';
 import { aliasOption } from '../options/aliases.ts';
 import { durationWithin } from '../options/duration.ts';
 import { parameterOptions } from '../options/site-parameters.ts';
+import { SITE_ARGUMENT } from '../site.ts';
 import { table } from '../views/table.ts';
 
 interface PruneOptions {
@@ -23,8 +25,22 @@ interface PruneOptions {
   readonly yes?: boolean;
 }
 
-/** `controller artifacts [add|list|prune|export|import]`: manages the files that hosts download from the controller. */
+/** `controller artifacts [lock|add|list|prune|export|import]`: manages the files that hosts download. */
 export const define: Define = (command, context) => {
+  parameterOptions(command.command('lock'))
+    .description("verify a site's downloads and image tags, and record their checksums in rolecall.lock")
+    .argument(...SITE_ARGUMENT)
+    .option('--update', 'resolve the existing entries again, and show those that move')
+    .option(
+      '--mirror <from=to>',
+      'fetch from a mirror, on hosts too; the lock remembers it, and FROM= removes it (repeatable)',
+      (change: string, earlier: readonly string[] = []) => [...earlier, change],
+    )
+    .option('--like <host>', 'a stand-in for hosts that the controller has never seen (default: Ubuntu 24.04 on amd64)')
+    .action(async (site: string | undefined, options: LockOptions) => {
+      const { lockSite } = await import('../artifacts/lock.ts');
+      process.exitCode = await lockSite(context, site, options);
+    });
   const add = command
     .command('add <file|url...>')
     .description('store files for hosts to download; artifacts refer to them by checksum')

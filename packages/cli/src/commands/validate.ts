@@ -1,4 +1,4 @@
-import type { Output, Sha256 } from '@rolecall/protocol';
+import type { Output } from '@rolecall/protocol';
 import { parseDiagnostic } from '@rolecall/protocol/diagnostic';
 import { describeError, describeWarning } from '@rolecall/protocol/run-diagnostics';
 import type { Context } from '../context.ts';
@@ -8,7 +8,7 @@ import { EXIT } from '../exit.ts';
 import { failOnWarningOption } from '../options/fail-on-warning.ts';
 import { type ParameterOptions, parameterOptions } from '../options/site-parameters.ts';
 import { printFindings, SITE_ARGUMENT, siteFile, uploadSite } from '../site.ts';
-import { type ControllerHandle, connectOrStartTemporary, setPlaceholders } from '../temporary-controller.ts';
+import { type ControllerHandle, connectOrStartTemporary, validateBundle } from '../temporary-controller.ts';
 import { showSource } from '../views/source-location.ts';
 import { fromController, logOf, report } from '../warn.ts';
 
@@ -70,28 +70,6 @@ async function validate(
 
 const NO_CONTROLLER_NOTE =
   'no controller is running, so checks that depend on host facts or secret values were skipped\n';
-
-async function validateBundle(
-  { client, alone }: Pick<ControllerHandle, 'client' | 'alone'>,
-  context: Context,
-  bundle: Sha256,
-): Promise<Output<'site.validate'>> {
-  const first = await client.call('site.validate', { bundle });
-  if (!alone && first.findings.some(({ code }) => code === 'pack_not_admitted')) {
-    const { trustShippedPacks } = await import('../shipped-packs.ts');
-    if (await trustShippedPacks(client, context)) return validateBundle({ client, alone }, context, bundle);
-  }
-  if (!alone || first.site === null) return first;
-  await setPlaceholders(client, first.site);
-  for (;;) {
-    const result = await client.call('site.validate', { bundle, skips: ['secrets', 'certificates'] });
-    // The temporary controller has no hosts to run packs on, so admit them all. The real controller still requires an
-    // admin to admit them.
-    const packs = (await client.call('packs.list', {})).filter(({ state }) => state === 'asked');
-    if (packs.length === 0) return result;
-    for (const { pack } of packs) await client.call('packs.admit', { pack });
-  }
-}
 
 const pluralize = (count: number, singular: string, plural: string): string =>
   `${count} ${count === 1 ? singular : plural}`;

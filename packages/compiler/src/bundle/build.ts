@@ -1,5 +1,6 @@
 import { basename, dirname, join, relative, resolve } from 'node:path';
 import type { Finding } from '@rolecall/protocol';
+import { ControllerError } from '@rolecall/protocol/controller-error';
 import type { SourceWarning } from '@rolecall/protocol/source-warning';
 import type { GivenParameters } from '@rolecall/roles/evaluator';
 import type { BuildFailure, ImportKind, Message, Plugin, ResolveResult } from 'esbuild';
@@ -12,6 +13,7 @@ import { BUNDLED_PACKAGES, ownFolder } from './installation.ts';
 import { withInstalledPaths } from './installed-paths.ts';
 import { archivedLibrary, LIBRARY, type Library, ownLibrary } from './library.ts';
 import { type Found, type LocalFile, localFiles } from './local-files.ts';
+import { LOCK_MODULE, lockModule, lockPath, readLock } from './lock.ts';
 import { octalModes } from './octal-modes.ts';
 import { PARAMETERS_FILE, withParameters } from './parameters.ts';
 import { bundleProvider } from './provider.ts';
@@ -34,7 +36,12 @@ export type Built =
  * Builds a site's archive: its modules bundled into one file, the files they reference, and the given parameters. Paths
  * in the archive are relative to `from`.
  */
-export async function buildSite(path: string, from: string, given: GivenParameters | null): Promise<Built> {
+export async function buildSite(
+  path: string,
+  from: string,
+  given: GivenParameters | null,
+  withoutLock = false,
+): Promise<Built> {
   const { build } = await import('esbuild');
   const found: Found = { files: new Map(), folders: new Set(), size: new SiteSize() };
   const library = await ownLibrary();
@@ -62,6 +69,7 @@ export async function buildSite(path: string, from: string, given: GivenParamete
       legalComments: 'none',
       plugins: [
         externalParameters,
+        lockModule(withoutLock || given === null ? undefined : readLock(path)),
         fromOwnInstallation(library),
         limitImports(found.size),
         octalModes,
@@ -86,9 +94,11 @@ export async function buildSite(path: string, from: string, given: GivenParamete
       .flatMap((file) => Object.entries(file.inputs))
       .filter(([input, { bytesInOutput }]) => bytesInOutput > 0 && basename(input) !== VIRTUAL_ENTRY)
       .map(([input]) => resolve(from, input));
-    const inputs = [...modules, ...referenced, ...found.folders, ...library.inputs];
+    const inputs = [...modules, ...referenced, ...found.folders, ...library.inputs, lockPath(path)];
     return { ok: true, archive, inputs, hints: [...readsEnvironment(written, from), ...omissionsIn(found)] };
   } catch (failure) {
+    if (failure instanceof ControllerError && failure.code === 'bad_lock')
+      return { ok: false, findings: [{ code: failure.code, message: failure.message, at: null }] };
     if (!isBuildFailure(failure)) throw failure;
     return { ok: false, findings: failure.errors.map((message) => findingOf(message, path, from)) };
   }
@@ -107,6 +117,7 @@ function hasFirstEvaluator(modules: readonly string[]): boolean {
 
 /** The first import disables the clock and randomness before any site code runs. */
 const entryModule = (path: string, given: GivenParameters | null): string => `import '@rolecall/roles/sealed';
+import '${LOCK_MODULE}';
 import { serve } from '@rolecall/roles/evaluator';
 import parameters from 'rolecall:parameters';
 import site from ${JSON.stringify(`./${basename(path)}`)};

@@ -31,23 +31,25 @@ interface CachedBundle {
 
 /**
  * Bundles a site file with its roles, their files and its parameters. The result is cached until an input changes. If
- * the parameters are `null`, the site has no uses, which is enough to destroy it.
+ * the parameters are `null`, the site has no uses, which is enough to destroy it. A bundle
+ * `withoutLock` has placeholders for the checksums in `rolecall.lock`, and serves only to list its downloads.
  */
 export async function bundleSite(
   site: string,
   given: GivenParameters | null = {},
   looks?: StatCache,
+  withoutLock = false,
 ): Promise<Bundled> {
   const path = resolve(site);
   const from = process.cwd();
   if (!existsSync(path) || !statSync(path).isFile()) return refuse(`${site}: no such file`);
-  const cache = new ContentCache<CachedBundle>(['bundle', '6', path, from, canonical(given)]);
+  const cache = new ContentCache<CachedBundle>(['bundle', '7', path, from, canonical(given), String(withoutLock)]);
   const cached = cache.find(looks);
   if (cached !== undefined && existsSync(bundlePath(cached.hash))) return bundled(cached);
   const started = Date.now();
   // Imported lazily, because a cached site needs neither the bundler nor the archive schemas.
   const { buildSite } = await import('./build.ts');
-  const built = await buildSite(path, from, given);
+  const built = await buildSite(path, from, given, withoutLock);
   if (!built.ok) return built;
   const { hashOf } = await import('./hash.ts');
   const entry: CachedBundle = { hash: hashOf(built.archive), hints: built.hints };

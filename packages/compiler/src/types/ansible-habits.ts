@@ -75,7 +75,7 @@ const MODULES: Advice = [
   ['blockinfile', 'file(PATH, { blocks })'],
   ['shell raw script', COMMAND],
   ['systemd systemd_service', "service('nginx', { enabled: true, running: true })"],
-  ['get_url unarchive', 'artifact(PATH, { url, version, sha256 })'],
+  ['get_url unarchive', 'artifact(PATH, { url, version })'],
   ['pip', 'pythonEnv(PATH, { packages })'],
   ['wait_for', 'wait(NAME, { port })'],
   ['ufw iptables firewalld', 'firewall(NAME, { ingress })'],

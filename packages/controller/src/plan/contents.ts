@@ -1,13 +1,15 @@
-import type { CatalogResource, HostName, InstanceId, Sha256, SiteContents } from '@rolecall/protocol';
+import type { Declared, HostName, InstanceId, Sha256, SiteContents } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import { isHostProgram } from '@rolecall/protocol/host-programs';
+import { UNLOCKED } from '@rolecall/protocol/lock-file';
 import type { Kinds, ParamsOf } from '@rolecall/resources';
 import type { Services } from '../contract/services.ts';
+import { faultOf } from '../fault.ts';
 import { factsOf } from '../store/facts/facts.ts';
 import type { PlanDeps } from './deps.ts';
 import { mapWithConcurrency } from './map-with-concurrency.ts';
 import { prepare } from './prepare.ts';
-import { stagedDownloads } from './staged-downloads.ts';
+import { TYPICAL_HOST } from './selection/typical-host.ts';
 
 type Artifact = SiteContents['artifacts'][number];
 
@@ -17,24 +19,27 @@ type Artifact = SiteContents['artifacts'][number];
  */
 export async function contentsOf(deps: PlanDeps, bundle: Sha256, like: HostName | null): Promise<SiteContents> {
   const { services } = deps;
-  if (like !== null && (await factsOf(services.database, like)) === undefined) {
+  if (like !== null && like !== TYPICAL_HOST && (await factsOf(services.database, like)) === undefined) {
     throw new ControllerError('not_found', `no facts are available for ${like}`, {
       hint: 'list hosts with: controller hosts',
     });
   }
   const prepared = await prepare(deps, { bundle, limit: null, observes: false, assumesBlank: true, like });
-  const { site, instances } = prepared;
+  const { site, instances, evaluator } = prepared;
   const found = new Found(services);
   const unseen: { instance: InstanceId; why: string }[] = [];
-  await mapWithConcurrency(instances, async ({ instance, catalog, why }) => {
-    if (catalog !== null) await found.take(await services.blobs.get(catalog));
-    else unseen.push({ instance, why: why?.message ?? 'no information is available' });
+  await mapWithConcurrency(instances, async ({ instance, host, catalog, context, parts, why }) => {
+    if (catalog === null) return void unseen.push({ instance, why: why?.message ?? 'no information is available' });
+    await found.take(JSON.parse(Buffer.from((await services.blobs.get(catalog)) ?? []).toString('utf8')).resources);
+    if (context === null || !parts.includes('stage')) return;
+    await evaluator.ask({ call: 'stage', ...context, host }).then(
+      (staged) => found.take(staged),
+      (error: unknown) => unseen.push({ instance, why: faultOf(error).message }),
+    );
   });
   const observing = new Set(site.roles.filter(({ has }) => has.includes('observe')).map(({ name }) => name));
   const unqueried = site.uses.filter(({ role }) => observing.has(role)).map(({ use }) => use);
-  const contents = found.contents();
-  const external = [...(contents.external ?? []), ...(await stagedDownloads(prepared, contents))];
-  return { site: site.name, ...contents, external, unqueried, unseen };
+  return { site: site.name, ...found.contents(), unqueried, unseen };
 }
 
 const byName = <T>(items: ReadonlyMap<string, T>): T[] =>
@@ -59,8 +64,7 @@ class Found {
     this.#services = services;
   }
 
-  async take(catalog: Uint8Array | undefined): Promise<void> {
-    const { resources } = JSON.parse(Buffer.from(catalog ?? []).toString('utf8')) as { resources: CatalogResource[] };
+  async take(resources: readonly Pick<Declared, 'kind' | 'key' | 'params'>[]): Promise<void> {
     for (const { kind, key, params } of resources) {
       // Host programs are part of the site's bundle.
       if (isHostProgram({ kind, key })) continue;
@@ -79,7 +83,7 @@ class Found {
     };
   }
 
-  /** The casts are safe, because the parameters were validated when the catalog was stored. */
+  /** The casts are safe, because the parameters have been validated. */
   async #addResource(kind: string, params: unknown): Promise<void> {
     if (kind === 'artifact') await this.#addArtifact(params as ParamsOf<Kinds['artifact']>);
     if (kind === 'package') {
@@ -108,7 +112,7 @@ class Found {
     const name = path.slice(path.lastIndexOf('/') + 1);
     const stored = (await blobs.has(hash)) ? await blobs.sizeOf(hash) : null;
     const guarded = Object.keys(headers).length > 0;
-    this.#artifacts.set(`${name} ${version} ${sha256}`, {
+    this.#artifacts.set(`${name} ${version} ${sha256} ${sha256 === UNLOCKED ? url : ''}`, {
       sha256: hash,
       name,
       version,

@@ -108,7 +108,16 @@ export const runRoutes = {
    * Lists what a site's hosts download, based on their catalogs for a fresh install. Hosts that the controller has
    * never seen are assumed to be `like` the given host.
    */
-  'site.contents': answers('operate', z.strictObject({ bundle: Sha256, like: HostName.nullable() }), SiteContents),
+  'site.contents': answers(
+    'operate',
+    z.strictObject({
+      bundle: Sha256,
+      like: HostName.nullable(),
+      /** Without `like`, treats hosts that have never connected as Ubuntu 24.04 on amd64. */
+      typical: z.boolean().optional(),
+    }),
+    SiteContents,
+  ),
   /** Returns the dependency graph of an uploaded site. */
   'site.graph': answers(
     'view',

@@ -17,7 +17,9 @@ const params = z
     version: plainName
       .refine((version) => version !== 'current', '"current" is reserved for the link to the active version')
       .describe('The version. It is unpacked into a directory with this name.'),
-    sha256: checksum.describe('The checksum of the whole artifact. A download that does not match is never unpacked.'),
+    sha256: checksum.describe(
+      'The checksum of the whole artifact. Omit it to take the checksum of `url` from `rolecall.lock`. A download that does not match is never unpacked.',
+    ),
     url: z
       .string()
       .max(4096)
@@ -115,13 +117,14 @@ export const artifact = defineKind({
   example: `artifact('/opt/prometheus', {
   version: '2.53.1',
   url: 'https://releases.example.net/prometheus-2.53.1.linux-amd64.tar.gz',
-  sha256: 'b0f5c5…',
+  checksums: 'https://releases.example.net/sha256sums.txt',
   strip: 1,
 })
 unit('prometheus.service', { content: '[Service]\\nExecStart=/opt/prometheus/current/prometheus\\n' })
 service('prometheus', { enabled: true, running: true, restartOn: ['artifact:/opt/prometheus'] })`,
   holdsData: false,
   notes: [
+    "Instead of `sha256`, you can give `checksums`: the address of the publisher's checksum file, which `controller artifacts lock` verifies the download against.",
     'A version appears only once it is fully unpacked, and `current` switches atomically. Its directory and all parent directories must be writable only by root.',
     'An archive is refused as a whole if it contains absolute names, `..`, duplicate names with different content, entries below a link, links that may lead outside, devices, pipes or sparse files, or exceeds the limits.',
     'Unpacked files are writable only by their owner, regardless of the modes in the archive. Owners in the archive are ignored.',

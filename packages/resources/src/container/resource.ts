@@ -25,9 +25,9 @@ const params = z.strictObject({
     .max(1024)
     .regex(
       /^[a-z0-9][a-z0-9.-]*(:[0-9]+)?\/[a-z0-9._/-]+(:[A-Za-z0-9._-]+)?@sha256:[0-9a-f]{64}$/,
-      'must include its registry and its digest, such as docker.io/library/redis@sha256:…, because tags can change',
+      'must include its registry and a tag or digest, such as docker.io/library/redis:7.4. With an `archive`, it needs the digest',
     )
-    .describe('The image, with its registry and its digest: `registry.example/app@sha256:…`.'),
+    .describe('The image, with its registry and a tag or digest. The digest of a tag comes from `rolecall.lock`.'),
   archive: z
     .strictObject({
       sha256: hex('a checksum').describe('The checksum of the archive.'),
@@ -102,7 +102,7 @@ export const container = defineKind({
   alongside: () => ({ locks: ['the units of systemd'] }),
   blobs: ({ archive }) => (archive === undefined ? [] : [archive.sha256]),
   example: `container('shop', {
-  image: 'registry.example.net/shop@sha256:4f5c…',
+  image: 'registry.example.net/shop:1.4',
   environment: { DATABASE_PASSWORD: params.password },
   ports: ['127.0.0.1:8080:8080'],
 })

@@ -1,9 +1,10 @@
 import { z } from 'zod';
 import { type AnyKindInput, defineKind } from '../custom-kind.ts';
 import type { Declared } from '../declared.ts';
+import { artifact } from '../downloads.ts';
 import { RoleError } from '../error.ts';
 import { kindFunction } from '../kind-function.ts';
-import { artifact, file, service } from '../kinds.ts';
+import { file, service } from '../kinds.ts';
 import { defineRole } from '../role.ts';
 import { defineSite } from '../site.ts';
 import { evaluate } from './testing.ts';

@@ -62,7 +62,8 @@ export const SECTIONS: readonly Section[] = [
     title: 'Parameters and secrets',
     introduction: "Schemas and helpers for a role's `params`. See [Secrets](../how-to/sites/secrets.md).",
     names: names(
-      'z bytes Size duration Duration releaseParam forHost refuseUnknownHosts',
+      'z bytes Size duration Duration forHost refuseUnknownHosts',
+      'releaseParam fromUpstream Published architectureOf locked Download LockedDownload',
       'secretParam containsSecret Secret SecretOptions servicesAuthority',
       'RotationInput rotationOf SecretRotation rotatingLogin RotatingLogin',
     ),
@@ -77,7 +78,7 @@ export const SECTIONS: readonly Section[] = [
     introduction: `Each of these functions declares one resource, and links to the page that lists its options. Every kind also accepts
 the \`CommonOptions\` shown under [\`KindFunction\`](#type-kindfunction).`,
     hasResourceFunctions: true,
-    names: names('parallel afterRemoval apparmorRules Declared KindFunction Written'),
+    names: names('artifact ArtifactOptions container parallel afterRemoval apparmorRules Declared KindFunction Written'),
   },
   {
     title: 'Custom resource kinds',

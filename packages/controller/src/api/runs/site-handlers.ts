@@ -14,6 +14,7 @@ import {
 } from '../../plan/index.ts';
 import { runPreflight } from '../../plan/preflight/index.ts';
 import { refreshSecrets } from '../../plan/secrets/refresh-secrets.ts';
+import { TYPICAL_HOST } from '../../plan/selection/typical-host.ts';
 import { checkStoredPreflight } from '../../run/prepare/before-apply.ts';
 import { checkRollouts } from '../../run/prepare/plan-rollouts.ts';
 import { appliedSiteForRecipe } from '../../run/prepare/recipe-site.ts';
@@ -50,9 +51,9 @@ export const siteHandlers = (
       return { site, findings: [findingOf(error)] };
     }
   },
-  'site.contents': async ({ bundle, like }, { scopes }) => {
+  'site.contents': async ({ bundle, like, typical }, { scopes }) => {
     const planning = withScopes(unscoped, scopes);
-    return contentsOf(planning, await withEnrolledHosts(planning, bundle), like);
+    return contentsOf(planning, await withEnrolledHosts(planning, bundle), like ?? (typical ? TYPICAL_HOST : null));
   },
   'site.preflight': async ({ bundle, measured }, { scopes, operator }) => {
     const planning = withScopes(unscoped, scopes);

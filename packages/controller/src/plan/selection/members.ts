@@ -9,6 +9,7 @@ import { isAppliedOn } from '../../store/applied/applied-catalogs.ts';
 import { sharedFactsOf } from '../../store/facts/facts.ts';
 import { findHost } from '../../store/hosts/hosts.ts';
 import { selectingPaths } from '../graph/matching-hosts.ts';
+import { TYPICAL_HOST, typicalFacts } from './typical-host.ts';
 
 /** Merges a host's labels from enrollment and from the site. The site takes precedence. */
 export function labelsFor(services: Services, site: SiteDocument, host: HostName): Readonly<Record<string, string>> {
@@ -57,12 +58,14 @@ async function modeledMember(
   name: HostName,
   like: HostName,
 ): Promise<Member | undefined> {
-  const model = await seenMember(services, { ...site, hosts: {} }, like);
-  if (model === undefined) return undefined;
   // Assign each host a distinct placeholder address, starting in the RFC 5737 documentation range.
   const number = Object.keys(site.hosts).sort().indexOf(name);
   const address = site.hosts[name]?.address ?? `198.51.${100 + Math.floor(number / 254)}.${(number % 254) + 1}`;
-  return { ...model, name, address, labels: { ...site.hosts[name]?.labels } };
+  const facts =
+    like === TYPICAL_HOST
+      ? (typicalFacts(name, address, number) as Json)
+      : (await seenMember(services, { ...site, hosts: {} }, like))?.facts;
+  return facts === undefined ? undefined : { name, address, labels: { ...site.hosts[name]?.labels }, facts };
 }
 
 async function seenMember(services: Services, site: SiteDocument, name: HostName): Promise<Member | undefined> {

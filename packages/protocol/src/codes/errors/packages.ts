@@ -45,6 +45,11 @@ export const PACKAGE_ERRORS = {
     hint: 'check the address and the network, and try again',
     manual: 'how-to/sites/artifacts#troubleshooting',
   },
+  not_locked: {
+    meaning: 'The site names a download or an image tag that is not in its `rolecall.lock`.',
+    hint: 'commit the lock file together with the site',
+    manual: 'how-to/sites/artifacts',
+  },
   not_resolved: {
     meaning: 'The packages for an offline export could not be resolved.',
     hint: 'refresh the package lists on the host, and export again',

@@ -18,6 +18,11 @@ export const SITE_ERRORS = {
     meaning: 'A custom kind has an invalid name, schema or provider.',
     hint: 'correct the definition of the kind',
   },
+  bad_lock: {
+    meaning: "The site's `rolecall.lock` cannot be read.",
+    hint: 'do not edit the lock file by hand',
+    manual: 'how-to/sites/artifacts#troubleshooting',
+  },
   bad_module: {
     meaning: 'A module of the site could not be bundled, usually because of a syntax error or a missing import.',
     hint: 'correct the file, or install the package that it imports',

@@ -51,7 +51,7 @@ export const release = defineKind({
     `${namespace}/${name}${kubeconfig === '/etc/kubernetes/admin.conf' ? '' : `@${kubeconfig}`}`,
   alongside: () => ({}),
   holdsData: false,
-  example: `artifact('/opt/charts/web', { version: '1.4.0', sha256: 'b0f5c5…', format: 'tar.gz', strip: 1 })
+  example: `artifact('/opt/charts/web', { version: '1.4.0', url: 'https://charts.example.net/web-1.4.0.tgz', strip: 1 })
 helmRelease('web', {
   namespace: 'shop',
   chart: '/opt/charts/web/current',

@@ -1,0 +1,117 @@
+import { chmodSync } from 'node:fs';
+import { writeFileAtomically } from '@rolecall/compiler/content-cache';
+import { lockPath, readLock } from '@rolecall/compiler/lock';
+import type { HostName } from '@rolecall/protocol';
+import { canonical } from '@rolecall/protocol/canonical';
+import { ControllerError } from '@rolecall/protocol/controller-error';
+import { diagnostic } from '@rolecall/protocol/diagnostic';
+import { LOCK_FILE, type LockFile, mirrored, type Published } from '@rolecall/protocol/lock-file';
+import type { Context } from '../context.ts';
+import { EXIT } from '../exit.ts';
+import type { ParameterOptions } from '../options/site-parameters.ts';
+import { printFindings, siteFile, uploadSite } from '../site.ts';
+import { connectOrStartTemporary } from '../temporary-controller.ts';
+import { warn } from '../warn.ts';
+import { resolveTag } from './registry.ts';
+import { fileNameOf, publishedChecksum, verifiedChecksum } from './resolve-file.ts';
+import { type SiteDownloads, siteDownloads } from './site-downloads.ts';
+
+export interface LockOptions extends ParameterOptions {
+  readonly update?: boolean;
+  readonly mirror?: readonly string[];
+  readonly like?: string;
+}
+
+/** The most checksums that an artifact accepts in `previous`, less some room for the site's own. */
+const MAX_PREVIOUS = 50;
+
+/** Adds a site's downloads to its lock. The file is written only if all of them could be resolved. */
+export async function lockSite(context: Context, given: string | undefined, options: LockOptions): Promise<number> {
+  await using controller = await connectOrStartTemporary(context);
+  const loaded = await uploadSite(controller.client, context, given, options, { withoutLock: true });
+  if (!loaded.ok) {
+    printFindings(loaded.findings, context);
+    return EXIT.refused;
+  }
+  const site = siteFile(given);
+  const before = readLock(site);
+  const mirrors = withMirrors(before.mirrors, options.mirror ?? []);
+  const downloads = await siteDownloads(controller, context, loaded.bundle, (options.like ?? null) as HostName | null);
+  const after = await resolveAll(context, downloads, { ...before, mirrors }, options.update === true);
+  const isChanged = canonical(after) !== canonical(before);
+  if (isChanged) {
+    writeFileAtomically(lockPath(site), `${JSON.stringify(JSON.parse(canonical(after)), null, 2)}\n`, { flush: true });
+    chmodSync(lockPath(site), 0o644);
+  }
+  for (const line of changeLines(before, after)) context.stdout.write(`${line}\n`);
+  const isNeeded = downloads.files.length + downloads.images.length > 0;
+  const unchanged = isNeeded ? `${lockPath(site)} is up to date` : `${downloads.site} has no downloads to lock`;
+  context.stdout.write(`${isChanged ? `wrote ${lockPath(site)}` : unchanged}\n`);
+  warnAboutUnseen(context, downloads);
+  return EXIT.success;
+}
+
+function withMirrors(mirrors: LockFile['mirrors'], changes: readonly string[]): LockFile['mirrors'] {
+  const pairs = changes.map((change) => {
+    const [, from, to = ''] = /^([^=\s]+?)\/*=(\S*?)\/*$/.exec(change) ?? [];
+    const isAddress = (text: string) => /^https?:\/\/[^/@]+(\/|$)/.test(text);
+    const isRegistry = (text: string) => /^[\w.-]+(:\d+)?(\/[\w./-]+)?$/.test(text);
+    if (from !== undefined && [isAddress, isRegistry].some((is) => is(from) && (to === '' || is(to))))
+      return [from, to];
+    throw new ControllerError('usage', `invalid --mirror ${change}: expected two addresses or two registries`, {
+      hint: 'for example: --mirror https://dl.k8s.io=https://mirror.example.net/k8s --mirror docker.io=registry.example.net',
+    });
+  });
+  return Object.fromEntries(
+    [...new Map([...Object.entries(mirrors), ...pairs] as [string, string][])].filter(([, to]) => to),
+  );
+}
+
+async function resolveAll(
+  context: Context,
+  downloads: SiteDownloads,
+  lock: LockFile,
+  update: boolean,
+): Promise<LockFile> {
+  const [files, images] = [{ ...lock.files }, { ...lock.images }];
+  for (const image of downloads.images.filter((image) => update || images[image] === undefined))
+    images[image] = { sha256: await resolveTag(mirrored(image, lock)) };
+  const isDue = ({ url, checksums }: Published) =>
+    update || files[url] === undefined || (checksums ?? files[url].checksums) !== files[url].checksums;
+  // The small files come first, so that a mistyped version fails before any long download.
+  const due: (readonly [Published, string | undefined])[] = [];
+  for (const file of downloads.files.filter(isDue)) due.push([file, await publishedChecksum(context, file, lock)]);
+  for (const [{ url, checksums }, published] of due) {
+    const sha256 = await verifiedChecksum(context, mirrored(url, lock), published);
+    const { sha256: old = sha256, previous = [] } = files[url] ?? {};
+    if (old !== sha256 && !update) {
+      throw new ControllerError('wrong_hash', `${url} differs from ${LOCK_FILE}: expected ${old}, got ${sha256}`, {
+        hint: 'find out why it changed, and then accept it with --update',
+      });
+    }
+    const replaced = [...new Set([...previous, old])].filter((it) => it !== sha256).slice(-MAX_PREVIOUS);
+    files[url] = { sha256, ...(checksums && { checksums }), ...(replaced.length > 0 && { previous: replaced }) };
+  }
+  return { ...lock, files, images };
+}
+
+function changeLines(before: LockFile, after: LockFile): readonly string[] {
+  const line = (name: string, old: string | undefined, now: string, note = ''): string[] => {
+    if (old === now) return [];
+    return [old === undefined ? `+ ${name}${note}` : `~ ${name}  ${old.slice(0, 12)} → ${now.slice(0, 12)}${note}`];
+  };
+  return [
+    ...Object.entries(after.files).flatMap(([url, { sha256, checksums }]) => {
+      const note = checksums === undefined ? 'no published checksum to compare' : 'matches the published checksum';
+      return line(fileNameOf(url), before.files[url]?.sha256, sha256, `  (${note})`);
+    }),
+    ...Object.entries(after.images).flatMap(([image, { sha256 }]) => line(image, before.images[image]?.sha256, sha256)),
+  ];
+}
+
+function warnAboutUnseen(context: Context, { site, unseen: [first, ...others] }: SiteDownloads): void {
+  if (first === undefined) return;
+  const instances = others.length === 0 ? first.instance : `${first.instance} and ${others.length} more`;
+  const message = `cannot determine what ${instances} will download (${first.why})`;
+  warn(context, site, diagnostic('check_skipped', message, 'lock again if a plan reports a missing entry'));
+}
