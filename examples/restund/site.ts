@@ -10,7 +10,6 @@ export default defineSite({
   },
   use: ({ secret }) => {
     restund.on(['relay-1', 'relay-2'], {
-      // Look up the image digest with `skopeo inspect docker://docker.io/coturn/coturn:4.6`.
       server: 'coturn',
       image: 'docker.io/coturn/coturn:4.6.3',
       secret: secret('turn/secret', { generate: 32 }),

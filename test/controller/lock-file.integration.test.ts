@@ -40,13 +40,13 @@ const lock = (...args: string[]) => controller('artifacts', 'lock', ...upstream.
 const lockText = () => readFileSync(join(folder, 'rolecall.lock'), 'utf8');
 const failure = (text: string) => ({ code: 1, output: expect.stringContaining(text) });
 
-function writeSite(options: object): void {
+function writeSite(options: object, use = '{}'): void {
   writeFileSync(
     join(folder, 'site.ts'),
     `import { artifact, defineRole, defineSite, z } from '@rolecall/roles';
 const tool = artifact('/opt/tool', { version: '1', ...${JSON.stringify(options)} });
 const role = defineRole({ name: 'tool', params: z.object({}), resources: () => [tool] });
-export default defineSite({ name: 'shop', hosts: { web: {} }, use: () => void role.on(['web'], {}) });`,
+export default defineSite({ name: 'shop', hosts: { web: {} }, use: () => void role.on(['web'], {}, ${use}) });`,
   );
 }
 
@@ -71,7 +71,10 @@ test.each([
 ])('locks the %s example without a controller or hosts', async (name, files) => {
   copyExample(name);
   Object.assign(upstream.files, files);
-  expect(await lock()).toEqual({ code: 0, output: expect.stringMatching(/published checksum\)\nwrote rolecall.lock\n$/) });
+  expect(await lock()).toEqual({
+    code: 0,
+    output: expect.stringMatching(/published checksum on the mirror\)\nwrote rolecall.lock\n$/),
+  });
   const releases = Object.entries(files).filter(([, content]) => typeof content !== 'string');
   expect(JSON.parse(lockText()).files).toEqual(
     Object.fromEntries(
@@ -85,7 +88,9 @@ test('a wrong checksum and an unknown version are errors, and write nothing', as
   upstream.files[ETCD] = OTHER;
   expect(await lock()).toEqual(failure('does not match its published checksum'));
   copyExample('etcd', '3.6.16', '3.6.99');
-  expect(await lock()).toEqual(failure('v3.6.99/SHA256SUMS: the server returned 404 [not_fetched]\n  check the version'));
+  expect(await lock()).toEqual(
+    failure('v3.6.99/SHA256SUMS: the server returned 404 [not_fetched]\n  check the version'),
+  );
   expect(existsSync(join(folder, 'rolecall.lock'))).toBe(false);
 });
 
@@ -110,12 +115,19 @@ test('an entry moves only with --update, and an unreachable server leaves it alo
   expect(lockText()).toBe(updated);
 });
 
+test('locks the downloads of a use that is planned late', async () => {
+  writeSite({ url: TOOL }, '{ plansLate: true }');
+  expect((await lock()).output).toContain('+ tool-1.tar.gz');
+});
+
 test('an export takes its files from the mirror, and refuses one that differs from the lock', async () => {
   const live = await LiveController.open();
   try {
     await live.inStore((database) => enrol(database, 'web' as never, 1));
     writeSite({ url: TOOL });
-    expect((await controller('--data', live.data, 'artifacts', 'lock', ...upstream.mirrors())).output).toContain('wrote rolecall.lock');
+    expect((await controller('--data', live.data, 'artifacts', 'lock', ...upstream.mirrors())).output).toContain(
+      'wrote rolecall.lock',
+    );
     const exportSite = () => controller('--data', live.data, 'artifacts', 'export', '--out', 'site.tar');
     expect((await exportSite()).output).toContain('1 artifacts');
     expect(readFileSync(join(folder, 'site.tar')).includes(RELEASE)).toBe(true);
@@ -129,7 +141,11 @@ test('an export takes its files from the mirror, and refuses one that differs fr
 test.each([
   ['is cut off', '{"schema": "rolecall/lock/1", "fi', 'Unterminated string'],
   ['has a conflict', '{\n<<<<<<< HEAD\n', 'it has an unresolved merge conflict'],
-  ['has an unknown key', '{"schema":"rolecall/lock/1","mirrors":{},"files":{},"images":{},"more":1}', 'Unrecognized key'],
+  [
+    'has an unknown key',
+    '{"schema":"rolecall/lock/1","mirrors":{},"files":{},"images":{},"more":1}',
+    'Unrecognized key',
+  ],
 ])('a lock that %s is refused and kept', async (_, text, reason) => {
   writeSite({ url: TOOL });
   writeFileSync(join(folder, 'rolecall.lock'), text);
@@ -142,5 +158,7 @@ test('an explicit checksum needs no lock, and plain HTTP needs one', async () =>
   writeSite({ url: 'http://files.example.net/tool.tgz', sha256: hash('sha256', RELEASE) });
   expect(await controller('artifacts', 'lock')).toEqual({ code: 0, output: 'shop has no downloads to lock\n' });
   writeSite({ url: 'http://files.example.net/tool.tgz' });
-  expect(await lock('--mirror', 'http://files.example.net=http://127.0.0.1:1')).toEqual(failure('not an https address'));
+  expect(await lock('--mirror', 'http://files.example.net=http://127.0.0.1:1')).toEqual(
+    failure('not an https address'),
+  );
 });

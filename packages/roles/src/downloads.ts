@@ -38,7 +38,7 @@ function lockedAt({ sha256 = UNLOCKED, url, checksums }: Download, at: Source): 
   const lock = lockOfSite();
   if (lock === undefined) return { sha256, url: joinPublished({ url, checksums }) };
   const entry = lock.files[url];
-  if (entry === undefined || (checksums ?? entry.checksums) !== entry.checksums) throw notLocked(url, at);
+  if (entry === undefined) throw notLocked(url, at);
   return { sha256: entry.sha256, url: mirrored(url, lock), previous: entry.previous };
 }
 
@@ -64,7 +64,7 @@ export type ArtifactOptions = Omit<OptionsOf<'artifact', 'path'>, 'sha256'> &
  * @example
  *   artifact('/opt/shop', { version: '1.4.0', url: 'https://releases.example.net/shop-1.4.0.tar.gz' })
  */
-export function artifact(path: string, options: ArtifactOptions): Declared<'artifact'> {
+export function artifact(path: string, ...[options]: [options: ArtifactOptions]): Declared<'artifact'> {
   const at = placeOf(artifact);
   const { checksums: _, ...params } = { ...options, path };
   if ((params.sha256 ?? UNLOCKED) === UNLOCKED && Object.keys(params.headers ?? {}).length > 0)
@@ -75,9 +75,11 @@ export function artifact(path: string, options: ArtifactOptions): Declared<'arti
 }
 
 /** Matches a name with a registry and a tag, but no digest. */
-const TAGGED = /^[^/@]+\/[^:@]+:[^/:@]+$/;
+const TAGGED = /^(localhost|[^/@]*[.:][^/@]*)\/[^:@]+:[^/:@]+$/;
 
-function lockedImage(image: string, at: Source): string {
+function lockedImage(tagged: string, at: Source): string {
+  // Docker Hub's short names mean nothing to a mirror.
+  const image = tagged.replace(/^docker\.io\/(?=[^/]+$)/, 'docker.io/library/');
   const lock = lockOfSite();
   if (lock === undefined) return `${image}@sha256:${UNLOCKED}`;
   const entry = lock.images[image];
@@ -89,7 +91,10 @@ function lockedImage(image: string, at: Source): string {
  * A container as a systemd unit. A `service` with the same name runs it. The digest of a tag comes from the site's
  * `rolecall.lock`.
  */
-export function container(name: string, options: OptionsOf<'container', 'name'>): Declared<'container'> {
+export function container(
+  name: string,
+  ...[options]: [options: OptionsOf<'container', 'name'>]
+): Declared<'container'> {
   const at = placeOf(container);
   const { image, archive } = { ...options };
   const isTag = typeof image === 'string' && TAGGED.test(image) && archive === undefined;

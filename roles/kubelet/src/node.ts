@@ -75,7 +75,7 @@ const KERNEL = {
 const LOAD_MS = 1_800_000;
 
 /** Fetches an image archive and loads it into containerd. */
-export function images(category: string, archive: Download): readonly Declared[] {
+export function images(category: string, archive: Pick<Download, 'sha256' | 'url' | 'checksums'>): readonly Declared[] {
   const { sha256, url } = locked(archive);
   const path = `${IMAGES}/${category}`;
   return [

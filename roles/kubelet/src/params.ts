@@ -22,7 +22,7 @@ const mayLabel = (name: string): boolean =>
   /^((kubelet|node)\.kubernetes\.io\/|topology\.kubernetes\.io\/(zone|region)$)/.test(name);
 
 /** A file that hosts download from `url`, or from the controller if there is none. */
-export const archive = z.object({ sha256: lockable, url: z.string().optional() });
+export const archive = releaseParam.pick({ url: true, checksums: true }).extend({ sha256: lockable });
 
 /** Parameters shared by workers and control planes. */
 export const nodeFields = {

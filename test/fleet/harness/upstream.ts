@@ -11,7 +11,8 @@ export type Files = Record<string, Uint8Array | string>;
  */
 export const PUBLISHED = {
   /**
-   * apache/cassandra, doc/modules/cassandra/examples/BASH/curl_verify_sha.sh. The file has only the checksum.
+   * apache/cassandra, doc/modules/cassandra/examples/BASH/curl_verify_sha.sh. The file has only the checksum, as
+   * apache/cassandra-builds, cassandra-release/cassandra-check-release.sh expects.
    * archive.apache.org/dist has the same paths as downloads.apache.org.
    */
   cassandra(version: string, content: Uint8Array): Files {
@@ -37,7 +38,7 @@ export const PUBLISHED = {
       [`${directory}/SHA256SUMS`]: `${sums.join('\n')}\n`,
     };
   },
-  /** The download tables in kubernetes/kubernetes, CHANGELOG/, and kubernetes/release, pkg/release/release.go. */
+  /** kubernetes/release, `WriteChecksums` in pkg/release/release.go. */
   kubernetes(version: string, content: Uint8Array): Files {
     const url = `https://dl.k8s.io/v${version}/kubernetes-node-linux-amd64.tar.gz`;
     return { [url]: content, [`${url}.sha512`]: hash('sha512', content) };

@@ -76,11 +76,12 @@ async function resolveAll(
   const [files, images] = [{ ...lock.files }, { ...lock.images }];
   for (const image of downloads.images.filter((image) => update || images[image] === undefined))
     images[image] = { sha256: await resolveTag(mirrored(image, lock)) };
-  const isDue = ({ url, checksums }: Published) =>
-    update || files[url] === undefined || (checksums ?? files[url].checksums) !== files[url].checksums;
   // The small files come first, so that a mistyped version fails before any long download.
   const due: (readonly [Published, string | undefined])[] = [];
-  for (const file of downloads.files.filter(isDue)) due.push([file, await publishedChecksum(context, file, lock)]);
+  for (const { url, checksums = files[url]?.checksums } of downloads.files) {
+    if (!update && files[url] !== undefined && files[url].checksums === checksums) continue;
+    due.push([{ url, checksums }, await publishedChecksum(context, { url, checksums }, lock)]);
+  }
   for (const [{ url, checksums }, published] of due) {
     const sha256 = await verifiedChecksum(context, mirrored(url, lock), published);
     const { sha256: old = sha256, previous = [] } = files[url] ?? {};
@@ -95,6 +96,11 @@ async function resolveAll(
   return { ...lock, files, images };
 }
 
+function verification(checksums: string | undefined, lock: LockFile): string {
+  if (checksums === undefined) return 'no published checksum to compare';
+  return `matches the published checksum${mirrored(checksums, lock) === checksums ? '' : ' on the mirror'}`;
+}
+
 function changeLines(before: LockFile, after: LockFile): readonly string[] {
   const line = (name: string, old: string | undefined, now: string, note = ''): string[] => {
     if (old === now) return [];
@@ -102,8 +108,7 @@ function changeLines(before: LockFile, after: LockFile): readonly string[] {
   };
   return [
     ...Object.entries(after.files).flatMap(([url, { sha256, checksums }]) => {
-      const note = checksums === undefined ? 'no published checksum to compare' : 'matches the published checksum';
-      return line(fileNameOf(url), before.files[url]?.sha256, sha256, `  (${note})`);
+      return line(fileNameOf(url), before.files[url]?.sha256, sha256, `  (${verification(checksums, after)})`);
     }),
     ...Object.entries(after.images).flatMap(([image, { sha256 }]) => line(image, before.images[image]?.sha256, sha256)),
   ];

@@ -66,9 +66,8 @@ async function authorize(challenge: string, registry: string): Promise<Record<st
 }
 
 async function fetchManifest(registry: string, repository: string, tag: string): Promise<Response> {
-  const isHub = registry === 'docker.io';
-  const path = isHub && !repository.includes('/') ? `library/${repository}` : repository;
-  const url = new URL(`https://${isHub ? 'registry-1.docker.io' : registry}/v2/${path}/manifests/${tag}`);
+  const host = registry === 'docker.io' ? 'registry-1.docker.io' : registry;
+  const url = new URL(`https://${host}/v2/${repository}/manifests/${tag}`);
   const accept = { accept: MANIFEST_TYPES };
   const first = await get(url, accept).catch((error: unknown) => {
     // Like Docker, allow plain HTTP for a registry on this machine.

@@ -40,7 +40,7 @@ export const NEED_A_SERVER: readonly string[] = [...START_A_CONTROLLER, 'web', '
 
 /** A placeholder for the site file. In other commands, SITE is a name. */
 export const SITE_FILE =
-  /(?<=controller (?:plan|apply|preflight|destroy) |controller \w+ [\w@. -]+ --site )(?:SITE|FILE)\b/g;
+  /(?<=controller (?:plan|apply|preflight|destroy|artifacts lock) |controller \w+ [\w@. -]+ --site )(?:SITE|FILE)\b/g;
 
 /** An option's quoted value is the user's text, even if it looks like a command. */
 const QUOTED_VALUE = /--[a-z-]+ (?:[^\s=']+=)?(?:'[^']*'|\\')+/g;

@@ -24,7 +24,14 @@ export async function contentsOf(deps: PlanDeps, bundle: Sha256, like: HostName 
       hint: 'list hosts with: controller hosts',
     });
   }
-  const prepared = await prepare(deps, { bundle, limit: null, observes: false, assumesBlank: true, like });
+  const prepared = await prepare(deps, {
+    bundle,
+    limit: null,
+    observes: false,
+    assumesBlank: true,
+    like,
+    isDue: () => true,
+  });
   const { site, instances, evaluator } = prepared;
   const found = new Found(services);
   const unseen: { instance: InstanceId; why: string }[] = [];
