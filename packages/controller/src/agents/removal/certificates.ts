@@ -114,9 +114,24 @@ export function deadlinesOf(removal: Removal, found: FoundCertificate, before?: 
       at: before === undefined || predates(before, unit) ? null : earlier,
       what: `${unit} still uses an earlier ${path}: restart it before that expires, ${RESTART}`,
     }));
-  const isUnwatched = before !== undefined && watchers.length + users.ports.length === 0;
+  return [own, ...ports, ...restarts, ...(before === undefined ? [] : ifUnwatched(found, earlier))];
+}
+
+function ifUnwatched({ params: { path, ports = [] }, watchers }: DeclaredCertificate, at: number | null): Deadline[] {
   const what = `the earlier ${path} expires: restart any program that reads it only at its start, ${RESTART}`;
-  return [own, ...ports, ...restarts, ...(isUnwatched ? [{ at: earlier, what }] : [])];
+  return watchers.length + ports.length === 0 ? [{ at, what }] : [];
+}
+
+/** Returns the restarts that will be needed once a certificate is reissued. */
+export function expectedRestarts(removal: Removal, found: FoundCertificate): readonly Deadline[] {
+  const at = expiryOf(removal, found.chain);
+  const restarts = found.watchers
+    .filter(({ reload }) => reload === undefined)
+    .map(({ unit }) => ({
+      at: predates(found, unit) ? null : at,
+      what: `${unit} cannot reload ${found.params.path}: restart it before the earlier one expires, ${RESTART}`,
+    }));
+  return [...restarts, ...ifUnwatched(found, at)];
 }
 
 const predates = ({ users }: FoundCertificate, unit: string): boolean =>

@@ -95,6 +95,14 @@ test('a preview lists the expiry and what uses the agent, and changes nothing', 
   expect([expiry(), await removal.audit.list(10)]).toEqual([before, []]);
 });
 
+test('a preview names the restart that a reissued certificate will need, with the earlier expiry', async () => {
+  await apply(undefined, { kind: 'service', key: 'web', params: { restartOn: [`certificate:${path}`] } });
+  const users = { ok: true, stdout: '{"ports":[],"running":[{"unit":"web.service","isOlder":false}]}', stderr: '' };
+  const running: Removal = { ...removal, exec: async (argv) => (argv[0] === AGENT_COMMAND[0] ? users : exec(argv)) };
+  const [first] = (await previewRemoval(running, 365)).deadlines;
+  expect(first).toEqual({ at: expiry(), what: expect.stringContaining('web.service cannot reload') });
+});
+
 test("promises no date after the CA's expiry, keeps the file's mode, and audits the certificate", async () => {
   await apply();
   const { deadlines } = await extendCertificates(removal, 3_650);

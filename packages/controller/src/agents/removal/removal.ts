@@ -1,6 +1,6 @@
 import type { Deadline, RemovalReport } from '@rolecall/protocol';
 import { catalogsOn } from './applied.ts';
-import { deadlinesOf, declaredCertificates, inspectCertificate } from './certificates.ts';
+import { deadlinesOf, declaredCertificates, expectedRestarts, inspectCertificate } from './certificates.ts';
 import { notRemoved, type Removal } from './context.ts';
 import { replaceCertificate, replacementFor } from './reissue.ts';
 import { remainsOn } from './remains.ts';
@@ -30,7 +30,8 @@ export async function previewRemoval(removal: Removal, days?: number): Promise<R
   const { certificates, report } = await inspect(removal, days);
   const deadlines = certificates.flatMap(({ found, next }) => {
     if (next === undefined) return deadlinesOf(removal, found);
-    return { at: next.expiresAt, what: `${found.params.path} expires, once it is reissued` };
+    const reissued = { at: next.expiresAt, what: `${found.params.path} expires, once it is reissued` };
+    return [reissued, ...expectedRestarts(removal, found)];
   });
   return { ...report, deadlines: byTime(deadlines) };
 }
