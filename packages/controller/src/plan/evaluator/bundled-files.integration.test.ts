@@ -1,4 +1,4 @@
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, relative } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
@@ -31,7 +31,7 @@ describe('files that a site reads', () => {
   const write = (name: string, text: string) => writeFileSync(join(dir, name), text);
 
   beforeEach(async () => {
-    dir = mkdtempSync(join(tmpdir(), 'rolecall-files-'));
+    dir = mkdtempSync(join(realpathSync(tmpdir()), 'rolecall-files-'));
     process.env.XDG_CACHE_HOME = join(dir, 'cache');
     mkdirSync(join(dir, 'files', 'conf.d'), { recursive: true });
     write('files/a.conf', 'of a');

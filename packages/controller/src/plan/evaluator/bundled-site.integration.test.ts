@@ -1,4 +1,4 @@
-import { mkdtempSync, readdirSync, rmSync, utimesSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readdirSync, realpathSync, rmSync, utimesSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join, relative } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
@@ -36,7 +36,7 @@ describe('bundling a site without node_modules', () => {
   const hashOf = (bundled: Bundled) => (bundled.ok ? bundled.hash : undefined);
 
   beforeEach(async () => {
-    dir = mkdtempSync(join(tmpdir(), 'rolecall-bundle-'));
+    dir = mkdtempSync(join(realpathSync(tmpdir()), 'rolecall-bundle-'));
     process.env.XDG_CACHE_HOME = join(dir, 'cache');
     writeFileSync(join(dir, 'motd.txt'), 'welcome ');
     writeFileSync(join(dir, 'other.txt'), 'not named by the site');

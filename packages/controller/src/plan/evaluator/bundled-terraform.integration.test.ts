@@ -1,4 +1,4 @@
-import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdtempSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, relative } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
@@ -26,7 +26,7 @@ describe('a site whose hosts come from Terraform', () => {
   const state = () => join(directory, 'terraform.tfstate');
 
   beforeEach(async () => {
-    directory = mkdtempSync(join(tmpdir(), 'rolecall-terraform-'));
+    directory = mkdtempSync(join(realpathSync(tmpdir()), 'rolecall-terraform-'));
     process.env.XDG_CACHE_HOME = join(directory, 'cache');
     cpSync(join(import.meta.dirname, '../../../../compiler/src/bundle/terraform/fixtures/aws.tfstate'), state());
     await pause(SETTLED_MS);
