@@ -1,7 +1,7 @@
-import { spawnSync } from 'node:child_process';
-import { existsSync, mkdtempSync, rmSync } from 'node:fs';
+import { execFileSync } from 'node:child_process';
+import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { EvaluatorCallOf, HostName, Json, UseName } from '@rolecall/protocol';
 import { encodeArchive } from '../../../../compiler/src/bundle/encode-archive.ts';
@@ -34,6 +34,17 @@ const call: EvaluatorCallOf<'outputs'> = {
   record: null,
   decided: {},
 };
+
+const processes = () =>
+  execFileSync('ps', ['-A', '-ww', '-o', 'pid=', '-o', 'state=', '-o', 'args='], {
+    encoding: 'utf8',
+    maxBuffer: 2 ** 26,
+  })
+    .split('\n')
+    .map((line) => line.trim().split(/\s+/))
+    .map(([pid, state = '', ...args]) => ({ pid: Number(pid), state, command: args.join(' ') }));
+
+const evaluatorsIn = (root: string) => processes().filter(({ command }) => command.includes(`/${basename(root)}/`));
 
 describe('an evaluator', () => {
   let root: string;
@@ -74,10 +85,10 @@ describe('an evaluator', () => {
   test('replaces processes that were killed while they were idle', async () => {
     const evaluator = start('return { host: q.host };');
     await evaluator.ask(call);
-    const pids = spawnSync('pgrep', ['-f', root], { encoding: 'utf8' }).stdout.match(/\d+/g) ?? [];
+    const pids = evaluatorsIn(root).map(({ pid }) => pid);
     expect(pids).toHaveLength(2);
-    for (const pid of pids) process.kill(Number(pid), 'SIGKILL');
-    while (pids.some((pid) => existsSync(`/proc/${pid}`))) await sleep(10);
+    for (const pid of pids) process.kill(pid, 'SIGKILL');
+    while (processes().some(({ pid }) => pids.includes(pid))) await sleep(10);
     expect(await evaluator.ask({ ...call, host: 'b' as HostName })).toEqual({ host: 'b' });
   });
 
@@ -121,12 +132,11 @@ describe('an evaluator', () => {
     const evaluator = start("if (q.host === 'stop') process.kill(process.pid, 'SIGSTOP'); return 1;", {}, 300);
     await evaluator.ask(call);
     const answer = evaluator.ask({ ...call, host: 'stop' as HostName });
-    const stopped = () =>
-      spawnSync('pgrep', ['--runstates', 'T', '-f', root], { encoding: 'utf8' }).stdout.match(/\d+/g) ?? [];
+    const stopped = () => evaluatorsIn(root).filter(({ state }) => state.startsWith('T'));
     const resume = async () => {
       while (stopped().length < 2) await sleep(50);
       await sleep(1000);
-      for (const pid of stopped()) process.kill(Number(pid), 'SIGCONT');
+      for (const { pid } of stopped()) process.kill(pid, 'SIGCONT');
     };
     expect((await Promise.all([answer, resume()]))[0]).toBe(1);
   });
