@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
@@ -20,7 +20,9 @@ export default defineSite({
 
 let dir: string;
 beforeEach(() => {
-  dir = mkdtempSync(join(tmpdir(), 'rolecall-ci-'));
+  dir = mkdtempSync(join(tmpdir(), 'ci-'));
+  // As on macOS, the temporary directory is behind a symbolic link.
+  symlinkSync('.', join(dir, 'link'));
 });
 afterEach(() => rmSync(dir, { recursive: true, force: true }));
 
@@ -30,7 +32,7 @@ function controller(verb: string, params: string, ...args: readonly string[]) {
   const environment = {
     PATH: process.env.PATH ?? '',
     HOME: dir,
-    TMPDIR: dir,
+    TMPDIR: join(dir, 'link'),
     XDG_STATE_HOME: join(dir, 'state'),
   };
   const overrides = { ROLECALL_DATA: undefined, ROLECALL_CONTROLLER: undefined };
@@ -53,4 +55,12 @@ test('validates and graphs a site without a controller, and warns about skipped 
 test('reports site errors without a controller', () => {
   const { stderr, status } = controller('validate', "port: Number('x')", 'site.ts');
   expect([status, stderr]).toEqual([1, expect.stringMatching(/^site.ts:10:\d+: .*port/)]);
+});
+
+test('says what to do if the data directory is too long for a socket', () => {
+  const { stderr, status } = controller('--standalone', 'port: 1', '--data', 'x'.repeat(110), 'runs');
+  expect([status, stderr]).toEqual([
+    1,
+    expect.stringMatching(/too long for a socket.*\n.*shorter directory with --data/),
+  ]);
 });

@@ -32,9 +32,7 @@ export async function connectOrStartTemporary(context: Context): Promise<Control
   try {
     const { startController } = await import('@rolecall/controller');
     const agentFiles = () => Promise.reject(new Error('a temporary controller cannot enroll hosts'));
-    const controller = await startController({
-      ...{ data, port: 0, advertise: '127.0.0.1', logLevel: 'silent', agentFiles },
-    });
+    const controller = await startController({ data, port: 0, standalone: true, logLevel: 'silent', agentFiles });
     return {
       client: openClient({ ...context, options: { ...options, data } }),
       alone: true,

@@ -68,5 +68,11 @@ function listenError(cause: NodeJS.ErrnoException, where: number | string): Cont
       cause,
     });
   }
+  if (cause.code === 'EINVAL' && typeof where === 'string') {
+    return new ControllerError('cannot_listen', `cannot listen on ${what}: the path is too long for a socket`, {
+      hint: 'the limit is about 100 bytes: choose a shorter directory with --data, or with TMPDIR if it is a temporary one',
+      cause,
+    });
+  }
   return new ControllerError('cannot_listen', `cannot listen on ${what}: ${cause.message}`, { cause });
 }
