@@ -66,7 +66,7 @@ function refuseInlineUrl({ database, databaseFile }: ServeOptions, { environment
 
 function assertCanInstall(): void {
   if (!existsSync('/run/systemd/system'))
-    throw new ControllerError('no_systemd', 'cannot install the service: this machine is not running systemd', {
+    throw new ControllerError('no_systemd', 'cannot install the service: it needs Linux, booted with systemd', {
       hint: 'use your own process supervisor to run: controller serve',
     });
   if (process.getuid?.() !== 0)

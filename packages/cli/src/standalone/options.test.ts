@@ -20,3 +20,13 @@ test.each<[StandaloneOptions, string]>([
 ])('rejects %j', async (options, message) => {
   await expect(run(options)).rejects.toThrow(message);
 });
+
+test('--local says that it needs Linux', async () => {
+  const { platform } = process;
+  Object.defineProperty(process, 'platform', { value: 'darwin' });
+  try {
+    await expect(run({ local: true })).rejects.toThrow('--local needs Linux');
+  } finally {
+    Object.defineProperty(process, 'platform', { value: platform });
+  }
+});

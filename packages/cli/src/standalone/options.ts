@@ -36,6 +36,10 @@ export async function runCommand(
 ): Promise<number> {
   checkUsage(options);
   if ((options.ssh ?? options.local) === undefined) return command.action(context);
+  if (options.local && process.platform !== 'linux')
+    throw new ControllerError('usage', '--local needs Linux, because it runs the agent on this machine', {
+      hint: 'use --ssh to work on Linux hosts from here',
+    });
   const { runStandalone } = await import('./run-standalone.ts');
   return runStandalone(context, options, command).catch((error: unknown) => {
     throw error instanceof RefusedError ? withStandaloneAdvice(error) : error;

@@ -9,7 +9,7 @@ export async function* decompressXz(path: string, name: string): AsyncGenerator<
     new ControllerError('usage', `cannot decompress ${name}: ${reason}`, { hint });
   const xz = spawn('xz', ['--decompress', '--stdout', '--', path], { stdio: ['ignore', 'pipe', 'pipe'] });
   await once(xz, 'spawn').catch(({ message }: Error) => {
-    throw failure(message, 'install xz, which Debian and Ubuntu have in the package xz-utils');
+    throw failure(message, 'install xz, which Debian and Ubuntu have in the package xz-utils, and Homebrew in xz');
   });
   const ended = Promise.all([once(xz, 'close'), text(xz.stderr)]);
   try {
