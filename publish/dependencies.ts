@@ -3,7 +3,7 @@ import { basename, dirname, join, relative } from 'node:path';
 import { type Manifest, type Package, ROOT, readJson } from './packages.ts';
 
 /** Packages that are shipped separately, or needed only to build the agent, which is prebuilt. */
-const LEFT_OUT = /^(@rolecall\/|node-linux-|node-pty$|systeminformation$)/;
+const LEFT_OUT = /^(@rolecall\/|node-(linux|darwin)-|node-pty$|systeminformation$)/;
 /**
  * Files to omit: source maps, docs, tests, TypeScript sources (which Node does not run under node_modules), and ignore
  * files that npm would obey.

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 test("links the project's own Node if npm has not, and can run again", () => {
   const cwd = mkdtempSync(join(tmpdir(), 'rolecall-prepare-'));
   try {
-    const bin = join(cwd, `node_modules/node-linux-${process.arch}/bin`);
+    const bin = join(cwd, `node_modules/node-${process.platform}-${process.arch}/bin`);
     mkdirSync(bin, { recursive: true });
     writeFileSync(join(bin, 'node'), 'own Node');
     for (let run = 0; run < 2; run++) execFileSync('sh', [join(import.meta.dirname, 'prepare.sh')], { cwd });

@@ -61,13 +61,13 @@ export async function buildAgent(options: BuildOptions = {}): Promise<AgentBuild
 }
 
 /**
- * Like `buildAgent`, but builds a runtime for this machine's architecture and for any that `npm run agent` has fetched.
+ * Like `buildAgent`, but builds a runtime for each architecture that npm has installed or `npm run agent` has fetched.
  */
 export async function buildAgents(options: BuildAgentsOptions = {}): Promise<AgentForHosts> {
   const cache = await openCache(options.cache);
-  const architectures = ARCHITECTURES.filter(
-    (candidate) => candidate === NATIVE_ARCHITECTURE || (options.onlyOwn !== true && hasParts(candidate)),
-  );
+  const available = options.onlyOwn ? [] : ARCHITECTURES.filter(hasParts);
+  // npm installs no Linux runtime on macOS. Building one then fails, and says how to fetch it.
+  const architectures = available.length > 0 ? available : [NATIVE_ARCHITECTURE];
   const [bundle, ...runtimes] = await Promise.all([
     buildBundle(cache, ENTRY),
     ...architectures.map((architecture) => buildRuntime(cache, architecture, undefined, options.xzLevel)),

@@ -69,7 +69,7 @@ async function runDpkg(args: readonly string[]): Promise<void> {
   } catch (cause) {
     if ((cause as NodeJS.ErrnoException).code === 'ENOENT')
       throw new AgentError('agent-build', 'Packaging the agent requires dpkg-deb, which is not installed', {
-        hint: 'Install the dpkg package, which is included in Debian and Ubuntu.',
+        hint: 'Install the dpkg package, which is included in Debian and Ubuntu. On macOS: brew install dpkg',
         cause,
       });
     // The first line has the cause, such as a full disk. The rest only reports that tar or xz exited.

@@ -50,18 +50,9 @@ async function setModes(directory: string): Promise<void> {
 }
 
 /**
- * Strips symbols, which shrinks Node from 127 MB to 109 MB. If binutils is missing or targets another architecture, the
- * binary is copied as is, and the package is about 4 MB larger.
+ * Strips symbols, which shrinks Node from 127 MB to 109 MB. If `strip` is missing, is Apple's, or targets another
+ * architecture, the binary is copied as is, and the package is about 4 MB larger.
  */
-async function copyStripped(from: string, to: string): Promise<void> {
-  try {
-    await promisify(execFile)('strip', ['--strip-unneeded', '-o', to, from]);
-  } catch (error) {
-    if (
-      (error as NodeJS.ErrnoException).code !== 'ENOENT' &&
-      !/format not recognized|Unable to recognise/.test(String(error))
-    )
-      throw error;
-    await copyFile(from, to);
-  }
+export async function copyStripped(from: string, to: string): Promise<void> {
+  await promisify(execFile)('strip', ['--strip-unneeded', '-o', to, from]).catch(() => copyFile(from, to));
 }

@@ -18,8 +18,7 @@ afterEach(() => rmSync(dir, { recursive: true }));
 
 /** Runs the CLI with a shell script standing in for the Node binary that npm installs. */
 function controller(script: string) {
-  const arch = process.arch === 'arm64' ? 'arm64' : 'x64';
-  const binDir = join(dir, `node_modules/node-linux-${arch}/bin`);
+  const binDir = join(dir, `node_modules/node-${process.platform}-${process.arch}/bin`);
   mkdirSync(binDir, { recursive: true });
   writeFileSync(join(binDir, 'node'), `#!/bin/sh\n${script}\n`, { mode: 0o755 });
   return spawnSync(process.execPath, ['--import', OLDER, join(dir, 'bin/controller.js'), 'plan'], {

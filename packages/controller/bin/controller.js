@@ -11,13 +11,13 @@ if (major >= 26) {
   const { spawn, spawnSync } = await import('node:child_process');
   const { createRequire } = await import('node:module');
   const { fileURLToPath } = await import('node:url');
-  const arch = process.arch === 'arm64' ? 'arm64' : 'x64';
+  const platform = `${process.platform}-${process.arch}`;
   let node;
   try {
-    node = createRequire(import.meta.url).resolve(`node-linux-${arch}/bin/node`);
+    node = createRequire(import.meta.url).resolve(`node-${platform}/bin/node`);
   } catch {
     console.error(
-      `error: controller requires Node 26 (found ${process.version}), and npm did not install it for ${process.platform}-${arch}.`,
+      `error: controller requires Node 26 (found ${process.version}), and npm did not install it for ${platform}.`,
     );
     process.exit(1);
   }
