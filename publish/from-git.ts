@@ -1,6 +1,6 @@
 import { writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
-import { ROOT, readJson } from './packages.ts';
+import { type Manifest, ROOT, readJson } from './packages.ts';
 import { binField, buildProgram, PROGRAM } from './program.ts';
 
 /**
@@ -8,7 +8,8 @@ import { binField, buildProgram, PROGRAM } from './program.ts';
  * the repository.
  */
 await buildProgram();
-const manifest = readJson<object>(join(PROGRAM, 'package.json'));
+// It was built for this machine, so it needs no other platform's binaries.
+const { optionalDependencies: _, ...manifest } = readJson<Manifest>(join(PROGRAM, 'package.json'));
 const program = relative(ROOT, PROGRAM);
 writeFileSync(
   join(ROOT, 'package.json'),

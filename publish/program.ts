@@ -2,9 +2,11 @@ import { execFileSync } from 'node:child_process';
 import { cpSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
+import { copyStripped } from '../packages/agent/build/runtime-files.ts';
 import type { BuildOptions } from './agent.ts';
 import { buildPackages } from './build.ts';
 import { copyDependencies } from './dependencies.ts';
+import { OWN_PLATFORM, otherPlatformPackages } from './native-packages.ts';
 import { type Manifest, publishedPackages, ROOT, readJson } from './packages.ts';
 
 /** Output directory: `bin/controller`, and its dependencies in `lib`. */
@@ -18,8 +20,8 @@ export const binField = (path: string): Record<string, string> =>
   Object.fromEntries(PROGRAM_NAMES.map((name) => [name, path]));
 
 /**
- * Builds a self-contained controller for this platform, with its roles, Node and dependencies. The result is both a
- * dependency-free npm package and the content of the Debian package.
+ * Builds a self-contained controller for this platform, with its roles, Node and dependencies. The result is both the
+ * content of the Debian package, and an npm package that needs the registry only on other platforms.
  */
 export async function buildProgram(options?: BuildOptions): Promise<void> {
   await buildPackages(options);
@@ -33,7 +35,7 @@ export async function buildProgram(options?: BuildOptions): Promise<void> {
       filter: (path) => !/^packages\/(agent|cli|compiler|controller)$/.test(folder) || !path.endsWith('.d.ts'),
     });
   copyDependencies(packages, modules);
-  copyNode(join(PROGRAM, 'lib'));
+  await copyNode(join(PROGRAM, 'lib'));
   mkdirSync(join(PROGRAM, 'bin'));
   cpSync(join(import.meta.dirname, 'controller.sh'), join(PROGRAM, 'bin/controller'));
   cpSync(join(ROOT, 'LICENSE'), join(PROGRAM, 'LICENSE'));
@@ -42,18 +44,10 @@ export async function buildProgram(options?: BuildOptions): Promise<void> {
   execFileSync('chmod', ['-R', 'u=rwX,go=rX', PROGRAM]);
 }
 
-/** Copies the Node binary and strips its debug symbols. */
-function copyNode(target: string): void {
-  const folder = dirname(createRequire(import.meta.url).resolve(`node-linux-${process.arch}/package.json`));
-  const node = join(target, 'node');
-  cpSync(join(folder, 'bin/node'), node);
+async function copyNode(target: string): Promise<void> {
+  const folder = dirname(createRequire(import.meta.url).resolve(`node-${OWN_PLATFORM}/package.json`));
+  await copyStripped(join(folder, 'bin/node'), join(target, 'node'));
   cpSync(join(folder, 'LICENSE'), join(target, 'LICENSE.node'));
-  try {
-    execFileSync('strip', ['--strip-unneeded', node]);
-  } catch (error) {
-    // Without binutils, the binary is 33 MB larger but works the same.
-    if ((error as NodeJS.ErrnoException).code !== 'ENOENT') throw error;
-  }
 }
 
 const manifestOf = (workspaceManifest: Manifest | undefined): object => {
@@ -62,6 +56,8 @@ const manifestOf = (workspaceManifest: Manifest | undefined): object => {
     ...{ name, version: workspaceManifest?.version, description, license },
     bin: binField('bin/controller'),
     man: ['lib/node_modules/@rolecall/controller/man/controller.1'],
-    ...{ os: ['linux'], cpu: [process.arch], libc: ['glibc'] },
+    // With `libc`, npm would refuse macOS.
+    ...{ os: ['darwin', 'linux'], cpu: ['arm64', 'x64'] },
+    optionalDependencies: otherPlatformPackages(),
   };
 };
