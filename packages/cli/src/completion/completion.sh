@@ -15,7 +15,8 @@ _controller() {
   esac
   # In a quoted expression or a comma-separated list, complete only the last part.
   last=${word##*[ (,]}
-  mapfile -t COMPREPLY < <(compgen -W "$candidates" -P "${word%"$last"}" -- "$last")
+  # The bash 3.2 of macOS has no mapfile. At the end of its input, read fails.
+  IFS=$'\n' read -r -d '' -a COMPREPLY <<<"$(compgen -W "$candidates" -P "${word%"$last"}" -- "$last")" || true
 }
 # Fall back to file names, for example for site files.
 complete -o default -F _controller controller rolecall
