@@ -9,11 +9,11 @@ busybox=$(command -v busybox)
 
 # Only tools that macOS has too, so not BusyBox's timeout, setpriv or sha256sum.
 mkdir "$scratch/bin"
-for name in awk basename cat chmod cp cut dirname env false grep head id ln ls mkdir mv printenv rm sed sleep sort stty tail touch tr true uname wc; do
+for name in awk basename cat chmod cp cut dirname false grep head id ln ls mkdir mv printenv rm sed sleep sort stty tail touch tr true uname wc; do
   ln -s "$busybox" "$scratch/bin/$name"
 done
-# Not BusyBox's shell, which finds all of its tools whatever the PATH.
-for name in sh bash zsh git npm ssh; do
+# Not BusyBox's sh and env, which prefer its own tools to the PATH.
+for name in sh env bash zsh git npm ssh; do
   if path=$(command -v "$name"); then ln -s "$path" "$scratch/bin/$name"; fi
 done
 ln -s "$modules/.bin/node" "$scratch/bin/node"
