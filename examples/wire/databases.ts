@@ -45,6 +45,7 @@ function useElasticsearch(context: SiteContext, layout: Layout, jre: Java) {
       java: jre.cluster,
       cluster: layout.name,
       heap: '1GiB',
+      plugins: layout.backsUpToS3 ? { 'repository-s3': RELEASES.s3Plugin } : {},
     },
     { after: [protect(context, layout, 'elasticsearch')] },
   );

@@ -30,6 +30,8 @@ export interface Layout {
   readonly callers: number;
   /** Stores MinIO's data on the system disk. Use it only for disposable data. */
   readonly onSystemDisk: boolean;
+  /** Whether the site backs up to S3. */
+  readonly backsUpToS3?: boolean;
   /** Cassandra's heap, if it shares a host. Defaults to a share of the host's memory. */
   readonly heap?: Size;
   /** The uses that prepare the hosts. */

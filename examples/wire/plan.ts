@@ -102,6 +102,14 @@ export const wire = ({ name, domain, front, sftFront, relays, time: servers, adm
       const assets = assetHost.on(['assets'], {}, { after: [common] });
       const after = [assets];
       adminHost.on(['admin'], {}, { after });
-      useInfrastructure(context, { ...rest, name, domain, hosts: placement(relays), onSystemDisk: false, after });
+      useInfrastructure(context, {
+        ...rest,
+        name,
+        domain,
+        hosts: placement(relays),
+        onSystemDisk: false,
+        backsUpToS3: true,
+        after,
+      });
     },
   });

@@ -1,6 +1,7 @@
 // `controller artifacts lock` records the checksums and digests of everything here.
 
 const ELASTICSEARCH = 'https://artifacts.elastic.co/downloads/elasticsearch/elasticsearch-oss-6.8.23.zip';
+const S3_PLUGIN = 'https://artifacts.elastic.co/downloads/elasticsearch-plugins/repository-s3/repository-s3-6.8.23.zip';
 const HELM = 'https://get.helm.sh/helm-v3.19.0-linux-amd64.tar.gz';
 
 export const RELEASES = {
@@ -10,6 +11,7 @@ export const RELEASES = {
   java: { version: '11.0.29+7' },
   /** Wire supports no later version, and runs the OSS edition. */
   elasticsearch: { version: '6.8.23', url: ELASTICSEARCH, checksums: `${ELASTICSEARCH}.sha512`, format: 'zip' },
+  s3Plugin: { url: S3_PLUGIN, checksums: `${S3_PLUGIN}.sha512` },
   /** The last releases for which MinIO publishes binaries. */
   minio: { version: 'RELEASE.2025-09-07T16-13-09Z' },
   mc: { version: 'RELEASE.2025-08-13T08-35-41Z' },

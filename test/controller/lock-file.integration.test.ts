@@ -1,6 +1,8 @@
 import { execFile } from 'node:child_process';
 import { hash } from 'node:crypto';
 import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { createServer } from 'node:http';
+import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { enrol } from '../../packages/controller/src/testing/controller.ts';
@@ -81,6 +83,22 @@ test.each([
       releases.map(([url, content]) => [url, { sha256: hash('sha256', content), checksums: expect.any(String) }]),
     ),
   );
+});
+
+test("locks everything that Wire's production site downloads", async () => {
+  copyExample('wire');
+  // Every file and manifest has the same content.
+  const content = '{"schemaVersion":2}';
+  await using server = createServer(({ url = '' }, response) => {
+    const algorithm = /sha512$/.test(url) ? 'sha512' : /sha256|SHA256/.test(url) ? 'sha256' : undefined;
+    response.end(algorithm === undefined ? content : hash(algorithm, content));
+  });
+  await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
+  const address = `127.0.0.1:${(server.address() as AddressInfo).port}`;
+  const hosts = 'github.com artifacts.elastic.co archive.apache.org dl.k8s.io get.helm.sh files.example.com'.split(' ');
+  const mirrors = [`quay.io=${address}`, ...hosts.map((host) => `https://${host}=http://${address}`)];
+  const { output } = await controller('artifacts', 'lock', 'production.ts', ...mirrors.map((it) => `--mirror=${it}`));
+  expect(output).toMatch(/^(\+ .*\n){13}wrote rolecall.lock\n$/);
 });
 
 test('a wrong checksum and an unknown version are errors, and write nothing', async () => {

@@ -101,7 +101,7 @@ longTest('Elasticsearch', async () => {
   const params = `server: { product: 'elasticsearch', version: '8.19.21' }, heap: '256MiB', ${LAB_PARAMS},
     settings: { 'cluster.routing.allocation.disk.threshold_enabled': false }`;
   await install('elasticsearch', 'stores', params, PUBLISHED.elasticsearch('8.19.21', archive));
-  expect(JSON.parse(await onStores('curl', '-s', 'http://127.0.0.1:9200')).version.number).toBe('8.19.21');
+  expect(await onStores('curl', '-s', 'http://127.0.0.1:9200/_cat/nodes?h=version')).toBe('8.19.21\n');
 });
 
 longTest('Cassandra', async () => {

@@ -40,7 +40,7 @@ function describeType(schema: Schema): string {
 }
 
 function describeDefault(schema: Schema, isRequired: boolean): string {
-  if (isRequired) return 'required';
+  if (isRequired && schema.usual === undefined) return 'required';
   const value = schema.default ?? schema.usual;
   if (value === undefined) return 'not set';
   if (schema.octal && typeof value === 'number') return `\`0o${value.toString(8)}\``;

@@ -1,5 +1,6 @@
 import type { HostName, Sha256, SiteContents } from '@rolecall/protocol';
 import { type Published, splitPublished, UNLOCKED } from '@rolecall/protocol/lock-file';
+import { RefusedError } from '../client/client.ts';
 import type { Context } from '../context.ts';
 import { type ControllerHandle, validateBundle } from '../temporary-controller.ts';
 
@@ -7,6 +8,12 @@ import { type ControllerHandle, validateBundle } from '../temporary-controller.t
 export interface SiteDownloads extends Pick<SiteContents, 'site' | 'unseen'> {
   readonly files: readonly Published[];
   readonly images: readonly string[];
+}
+
+/** A stand-in has no address in the networks that a site defines, and lacks some facts. */
+function explainStandIn(error: unknown): never {
+  if (!(error instanceof RefusedError) || !['no_address', 'unknown_fact'].includes(error.code)) throw error;
+  throw new RefusedError({ ...error.fault, hint: 'if the host is not enrolled yet, enroll it and lock again' });
 }
 
 /** Lists the downloads of a bundle that was built without its lock. */
@@ -18,7 +25,7 @@ export async function siteDownloads(
 ): Promise<SiteDownloads> {
   // This admits the packs and sets the placeholders that evaluation needs. Errors come up again below.
   await validateBundle(controller, context, bundle);
-  const contents = await controller.client.call('site.contents', { bundle, like, typical: true });
+  const contents = await controller.client.call('site.contents', { bundle, like, typical: true }).catch(explainStandIn);
   const urls = contents.artifacts.flatMap(({ sha256, url }) => (sha256 === UNLOCKED && url !== null ? [url] : []));
   // If only some uses name a download's checksum file, the sorting lets one of those win.
   const files = new Map(urls.sort().map((joined) => [splitPublished(joined).url, splitPublished(joined)]));

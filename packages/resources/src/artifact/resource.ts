@@ -17,9 +17,11 @@ const params = z
     version: plainName
       .refine((version) => version !== 'current', '"current" is reserved for the link to the active version')
       .describe('The version. It is unpacked into a directory with this name.'),
-    sha256: checksum.describe(
-      'The checksum of the whole artifact. Omit it to take the checksum of `url` from `rolecall.lock`. A download that does not match is never unpacked.',
-    ),
+    sha256: checksum
+      .meta({ usual: 'rolecall.lock' })
+      .describe(
+        'The checksum of the whole artifact. Omit it to take the checksum of `url` from `rolecall.lock`. A download that does not match is never unpacked.',
+      ),
     url: z
       .string()
       .max(4096)
