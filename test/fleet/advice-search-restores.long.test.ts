@@ -4,10 +4,10 @@ import { commandIn } from './advice/row.ts';
 import { changedSite } from './harness/changed-site.ts';
 import { call, SHARED, SHARED_REPOSITORY, startBackupFleet } from './harness/elasticsearch-backup.ts';
 import { type Build, installPackage, shell, siteFor, startPackage } from './harness/elasticsearch-packaged.ts';
-import type { Fleet } from './harness/fleet.ts';
+import { type Fleet, until } from './harness/fleet.ts';
 import { failureOf, LONG_MS, longTest, outputOf } from './harness/one-role.ts';
 
-/** Follows the elasticsearch role's advice on retention and restores. The tests build on each other. */
+/** Follows the elasticsearch role's advice on retention, restores and its only node. The tests build on each other. */
 let fleet: Fleet;
 let host: LabHost;
 let site: Awaited<ReturnType<typeof siteFor>>;
@@ -16,6 +16,7 @@ const BUILD: Build = { server: 'elasticsearch', java: 21 };
 const DATA = '/var/lib/elasticsearch';
 const MEMBER_OF = '/etc/elasticsearch/member-of';
 const RETENTION = 'cluster.metadata.rolecall_retention';
+const OTHERS = ['search-2', 'search-3', 'search-4'];
 const PARAMS = { snapshots: { ...SHARED_REPOSITORY, keep: 1 } };
 const HELD = 'is kept beyond its retention';
 const BACKUP = ['backup', 'elasticsearch', '-y'] as const;
@@ -53,11 +54,11 @@ async function refusePackagedServer(): Promise<void> {
   await shell(packaged, 'until curl -fs 127.0.0.1:9200/_cat/master; do sleep 1; done');
   using occupied = await siteFor(fleet, BUILD, { hosts: [packaged.name], params: PARAMS });
   expect(await failureOf(fleet, ...restore(occupied))).toContain('needs hosts without data. Use other hosts');
-  await packaged.stop();
+  await shell(packaged, 'systemctl stop elasticsearch');
 }
 
 beforeAll(async () => {
-  ({ fleet } = await startBackupFleet(['search-1', 'packaged']));
+  ({ fleet } = await startBackupFleet(['search-1', ...OTHERS, 'packaged']));
   host = fleet.host('search-1');
   site = await siteFor(fleet, BUILD, { hosts: [host.name], params: PARAMS });
   await outputOf(fleet, 'apply', site.path, '-y');
@@ -114,3 +115,20 @@ longTest(
     expect(await call(host, 'GET', '/kept/_count')).toMatchObject({ count: 60 });
   },
 );
+
+longTest('decommissions the only node after the advice to add three more', async () => {
+  await resizeDisk('4g');
+  await until('the agent reports the larger disk', async () =>
+    (await outputOf(fleet, 'facts', host.name, '--json')).includes(`"size":${4 * 1024 ** 3}`),
+  );
+  const decommission = ['decommission', `elasticsearch@${host.name}`, '-y'];
+  expect(await failureOf(fleet, ...decommission)).toContain('first add three more nodes');
+  using grown = await siteFor(fleet, BUILD, { hosts: [host.name, ...OTHERS], params: PARAMS });
+  await outputOf(fleet, 'apply', grown.path, '-y');
+  await outputOf(fleet, ...decommission);
+  const remaining = fleet.host('search-2');
+  expect(await call(remaining, 'GET', '/_cat/nodes?format=json&h=name&s=name')).toEqual(
+    OTHERS.map((name) => ({ name })),
+  );
+  expect(await call(remaining, 'GET', '/kept/_count')).toMatchObject({ count: 60 });
+});
