@@ -1,7 +1,7 @@
 import type { HostName } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import type { AdHocCommands } from '../agents/commands/ad-hoc-commands.ts';
-import { execOn } from '../agents/removal/context.ts';
+import { execOn, notRemoved } from '../agents/removal/context.ts';
 import { extendCertificates, previewRemoval } from '../agents/removal/removal.ts';
 import type { AgentUpgrades } from '../agents/upgrade/upgrades.ts';
 import type { Handlers } from '../contract/handler.ts';
@@ -49,7 +49,10 @@ export const fleetHandlers = (
       revoked: await revoke(parts, host, 'hosts.revoke', operator),
     }),
     'hosts.remove': async ({ host, dryRun, certificateDays }, caller) => {
-      if (findHost(database, host) === undefined) throw noHost(host);
+      const known = findHost(database, host);
+      if (known === undefined) throw noHost(host);
+      if (known.revoked)
+        throw notRemoved(host, 'it is already removed or revoked', 'if it still has an agent, enroll it again first');
       const removal = { ...parts, host, operator: caller.operator, exec: execOn(commands, host, caller) };
       if (dryRun === true) return { host, report: await previewRemoval(removal, certificateDays) };
       const report = certificateDays === undefined ? undefined : await extendCertificates(removal, certificateDays);

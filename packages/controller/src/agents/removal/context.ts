@@ -6,7 +6,7 @@ import type { RenewalDeps } from '../../pki/renewal/renewals.ts';
 import type { AdHocCommands } from '../commands/ad-hoc-commands.ts';
 
 /** Long enough for a service to reload. */
-const TIMEOUT_MS = 120_000;
+const TIMEOUT_MS = 90_000;
 const MAX_OUTPUT_LENGTH = 1024 * 1024;
 
 /** Runs a command on the host as root. Throws if the host cannot be reached. */
@@ -29,7 +29,9 @@ export const execOn =
   (commands: AdHocCommands, host: HostName, { operator, signal }: Caller): Exec =>
   async (argv) => {
     const output = { stdout: '', stderr: '' };
-    const options = { operator, signal, shown: ['hosts remove'], needsAllOutput: true };
+    // The command's own timeout is up to the host, which may have lost power.
+    const bounded = AbortSignal.any([signal, AbortSignal.timeout(TIMEOUT_MS + 10_000)]);
+    const options = { operator, signal: bounded, shown: ['hosts remove'], needsAllOutput: true };
     let why = 'no response';
     for await (const event of commands.on([host], { argv: [...argv], tty: false, timeoutMs: TIMEOUT_MS }, options)) {
       if (event.is === 'ended') return { ...output, ok: event.exitCode === 0 };
