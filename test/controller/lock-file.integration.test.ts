@@ -98,7 +98,7 @@ test("locks everything that Wire's production site downloads", async () => {
   const hosts = 'github.com artifacts.elastic.co archive.apache.org dl.k8s.io get.helm.sh files.example.com'.split(' ');
   const mirrors = [`quay.io=${address}`, ...hosts.map((host) => `https://${host}=http://${address}`)];
   const { output } = await controller('artifacts', 'lock', 'production.ts', ...mirrors.map((it) => `--mirror=${it}`));
-  expect(output).toMatch(/^(\+ .*\n){13}wrote rolecall.lock\n$/);
+  expect(output).toMatch(/^(mirror .*\n){7}(\+ .*\n){13}wrote rolecall.lock\n$/);
 });
 
 test('a wrong checksum and an unknown version are errors, and write nothing', async () => {
@@ -131,6 +131,23 @@ test('an entry moves only with --update, and an unreachable server leaves it alo
   upstream[Symbol.dispose]();
   expect(await controller('artifacts', 'lock', '--update')).toEqual(failure('ECONNREFUSED'));
   expect(lockText()).toBe(updated);
+});
+
+test('another mirror must have the locked file', async () => {
+  writeSite({ url: TOOL });
+  await lock();
+  const before = lockText();
+  using other = await startUpstream('127.0.0.1', { [TOOL]: OTHER });
+  expect(await controller('artifacts', 'lock', ...other.mirrors())).toEqual(failure('differs from rolecall.lock'));
+  expect(lockText()).toBe(before);
+  other.files[TOOL] = RELEASE;
+  expect((await controller('artifacts', 'lock', ...other.mirrors())).output).toMatch(/^mirror for https:.*\nwrote/);
+});
+
+test('needs none of the files that the site expects on the controller', async () => {
+  copyExample('minio', "08-35-41Z'", `08-35-41Z', sha256: '${hash('sha256', OTHER)}'`);
+  Object.assign(upstream.files, PUBLISHED.minio('minio', 'RELEASE.2025-09-07T16-13-09Z', RELEASE));
+  expect(await lock()).toEqual({ code: 0, output: expect.stringContaining('+ minio.linux-amd64') });
 });
 
 test('locks the downloads of a use that is planned late', async () => {

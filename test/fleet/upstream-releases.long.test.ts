@@ -50,7 +50,9 @@ async function install(role: string, host: string, params: string, files: Files)
   );
   using upstream = await startUpstream(fleet.lab.gateway, files);
   expect(await failureOf(fleet, 'plan', site)).toContain(`controller artifacts lock ${site}`);
-  expect(await outputOf(fleet, 'artifacts', 'lock', site, ...upstream.mirrors())).toContain('matches the published');
+  expect(await outputOf(fleet, 'artifacts', 'lock', site, ...upstream.mirrors())).toMatch(
+    /matches the published.*\[insecure_mirror\]/s,
+  );
   await outputOf(fleet, 'apply', site, '-y');
   const releases = Object.keys(files).filter((url) => typeof files[url] !== 'string');
   expect(upstream.requests).toEqual(

@@ -128,7 +128,7 @@ const wrongHash = ({ source, sha256 }: DownloadRequest, actual: string): Resourc
     'wrong_hash',
     `checksum mismatch for ${displayUrl(source.url)}: expected ${sha256}, got ${actual}.`,
     {
-      hint: 'Nothing was unpacked. Find out why the file changed before you update `sha256`.',
+      hint: 'Nothing was unpacked. Find out why the file changed before you update `sha256` or the lock file.',
     },
   );
 

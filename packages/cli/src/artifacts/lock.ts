@@ -5,15 +5,15 @@ import type { HostName } from '@rolecall/protocol';
 import { canonical } from '@rolecall/protocol/canonical';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import { diagnostic } from '@rolecall/protocol/diagnostic';
-import { LOCK_FILE, type LockFile, mirrored, type Published } from '@rolecall/protocol/lock-file';
+import { type LockFile, mirrored } from '@rolecall/protocol/lock-file';
 import type { Context } from '../context.ts';
 import { EXIT } from '../exit.ts';
 import type { ParameterOptions } from '../options/site-parameters.ts';
 import { printFindings, siteFile, uploadSite } from '../site.ts';
 import { connectOrStartTemporary } from '../temporary-controller.ts';
 import { warn } from '../warn.ts';
-import { resolveTag } from './registry.ts';
-import { fileNameOf, publishedChecksum, verifiedChecksum } from './resolve-file.ts';
+import { resolveEntries } from './resolve-entries.ts';
+import { fileNameOf, isTrusted } from './resolve-file.ts';
 import { type SiteDownloads, siteDownloads } from './site-downloads.ts';
 
 export interface LockOptions extends ParameterOptions {
@@ -21,9 +21,6 @@ export interface LockOptions extends ParameterOptions {
   readonly mirror?: readonly string[];
   readonly like?: string;
 }
-
-/** The most checksums that an artifact accepts in `previous`, less some room for the site's own. */
-const MAX_PREVIOUS = 50;
 
 /** Adds a site's downloads to its lock. The file is written only if all of them could be resolved. */
 export async function lockSite(context: Context, given: string | undefined, options: LockOptions): Promise<number> {
@@ -37,7 +34,7 @@ export async function lockSite(context: Context, given: string | undefined, opti
   const before = readLock(site);
   const mirrors = withMirrors(before.mirrors, options.mirror ?? []);
   const downloads = await siteDownloads(controller, context, loaded.bundle, (options.like ?? null) as HostName | null);
-  const after = await resolveAll(context, downloads, { ...before, mirrors }, options.update === true);
+  const after = await resolveEntries(context, downloads, before, { mirrors, update: options.update === true });
   const isChanged = canonical(after) !== canonical(before);
   if (isChanged) {
     writeFileAtomically(lockPath(site), `${JSON.stringify(JSON.parse(canonical(after)), null, 2)}\n`, { flush: true });
@@ -47,6 +44,7 @@ export async function lockSite(context: Context, given: string | undefined, opti
   const isNeeded = downloads.files.length + downloads.images.length > 0;
   const unchanged = isNeeded ? `${lockPath(site)} is up to date` : `${downloads.site} has no downloads to lock`;
   context.stdout.write(`${isChanged ? `wrote ${lockPath(site)}` : unchanged}\n`);
+  warnAboutPlainHttp(context, downloads.site, before, after);
   warnAboutUnseen(context, downloads);
   return EXIT.success;
 }
@@ -67,35 +65,6 @@ function withMirrors(mirrors: LockFile['mirrors'], changes: readonly string[]): 
   );
 }
 
-async function resolveAll(
-  context: Context,
-  downloads: SiteDownloads,
-  lock: LockFile,
-  update: boolean,
-): Promise<LockFile> {
-  const [files, images] = [{ ...lock.files }, { ...lock.images }];
-  for (const image of downloads.images.filter((image) => update || images[image] === undefined))
-    images[image] = { sha256: await resolveTag(mirrored(image, lock)) };
-  // The small files come first, so that a mistyped version fails before any long download.
-  const due: (readonly [Published, string | undefined])[] = [];
-  for (const { url, checksums = files[url]?.checksums } of downloads.files) {
-    if (!update && files[url] !== undefined && files[url].checksums === checksums) continue;
-    due.push([{ url, checksums }, await publishedChecksum(context, { url, checksums }, lock)]);
-  }
-  for (const [{ url, checksums }, published] of due) {
-    const sha256 = await verifiedChecksum(context, mirrored(url, lock), published);
-    const { sha256: old = sha256, previous = [] } = files[url] ?? {};
-    if (old !== sha256 && !update) {
-      throw new ControllerError('wrong_hash', `${url} differs from ${LOCK_FILE}: expected ${old}, got ${sha256}`, {
-        hint: 'find out why it changed, and then accept it with --update',
-      });
-    }
-    const replaced = [...new Set([...previous, old])].filter((it) => it !== sha256).slice(-MAX_PREVIOUS);
-    files[url] = { sha256, ...(checksums && { checksums }), ...(replaced.length > 0 && { previous: replaced }) };
-  }
-  return { ...lock, files, images };
-}
-
 function verification(checksums: string | undefined, lock: LockFile): string {
   if (checksums === undefined) return 'no published checksum to compare';
   return `matches the published checksum${mirrored(checksums, lock) === checksums ? '' : ' on the mirror'}`;
@@ -107,11 +76,24 @@ function changeLines(before: LockFile, after: LockFile): readonly string[] {
     return [old === undefined ? `+ ${name}${note}` : `~ ${name}  ${old.slice(0, 12)} → ${now.slice(0, 12)}${note}`];
   };
   return [
-    ...Object.entries(after.files).flatMap(([url, { sha256, checksums }]) => {
-      return line(fileNameOf(url), before.files[url]?.sha256, sha256, `  (${verification(checksums, after)})`);
-    }),
+    ...Object.keys({ ...before.mirrors, ...after.mirrors })
+      .filter((from) => before.mirrors[from] !== after.mirrors[from])
+      .map((from) => `mirror for ${from}: ${after.mirrors[from] ?? 'none'}`),
+    ...Object.entries(after.files).flatMap(([url, { sha256, checksums }]) =>
+      line(fileNameOf(url), before.files[url]?.sha256, sha256, `  (${verification(checksums, after)})`),
+    ),
     ...Object.entries(after.images).flatMap(([image, { sha256 }]) => line(image, before.images[image]?.sha256, sha256)),
   ];
+}
+
+/** A mirror without TLS is harmless for a file that is already locked. */
+function warnAboutPlainHttp(context: Context, site: string, before: LockFile, after: LockFile): void {
+  const names = Object.entries(after.files)
+    .filter(([url, { sha256 }]) => before.files[url]?.sha256 !== sha256)
+    .filter(([url, { checksums = url }]) => !isTrusted(mirrored(checksums, after)))
+    .map(([url]) => fileNameOf(url));
+  if (names.length > 0)
+    warn(context, site, diagnostic('insecure_mirror', `the checksum of ${names.join(', ')} came over plain HTTP`));
 }
 
 function warnAboutUnseen(context: Context, { site, unseen: [first, ...others] }: SiteDownloads): void {

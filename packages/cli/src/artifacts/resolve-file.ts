@@ -17,6 +17,12 @@ const NOT_PUBLISHED =
 
 export const fileNameOf = (url: string): string => decodeURIComponent(posix.basename(new URL(url).pathname));
 
+/** Returns true if nobody on the network can alter what comes from this address. */
+export function isTrusted(address: string): boolean {
+  const url = URL.parse(address);
+  return url !== null && (url.protocol === 'https:' || isLoopback(url));
+}
+
 async function withDownload<T>(
   context: Context,
   url: string,
@@ -39,8 +45,7 @@ export async function publishedChecksum(
   { url, checksums }: Published,
   lock: LockFile,
 ): Promise<string | undefined> {
-  const source = URL.parse(checksums ?? url);
-  if (source === null || (source.protocol !== 'https:' && !isLoopback(source))) {
+  if (!isTrusted(checksums ?? url)) {
     throw new ControllerError('not_fetched', `cannot trust ${checksums ?? url}, because it is not an https address`, {
       hint: 'use https, or set `sha256` in the site',
     });

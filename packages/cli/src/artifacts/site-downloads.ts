@@ -25,7 +25,7 @@ export async function siteDownloads(
 ): Promise<SiteDownloads> {
   // This admits the packs and sets the placeholders that evaluation needs. Errors come up again below.
   await validateBundle(controller, context, bundle);
-  const contents = await controller.client.call('site.contents', { bundle, like, typical: true }).catch(explainStandIn);
+  const contents = await controller.client.call('site.contents', { bundle, like, forLock: true }).catch(explainStandIn);
   const urls = contents.artifacts.flatMap(({ sha256, url }) => (sha256 === UNLOCKED && url !== null ? [url] : []));
   // If only some uses name a download's checksum file, the sorting lets one of those win.
   const files = new Map(urls.sort().map((joined) => [splitPublished(joined).url, splitPublished(joined)]));

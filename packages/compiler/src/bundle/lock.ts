@@ -26,7 +26,8 @@ export function readLock(site: string): LockFile {
     if (data !== undefined) return data;
     throw new Error(error?.issues.map(({ path, message }) => [...path, message].join(': '))[0]);
   } catch (cause) {
-    const advice = 'Restore it from version control, or delete it and run: controller artifacts lock SITE';
+    const advice =
+      'Restore it from version control, or delete it and lock the site again, with any mirrors that it had';
     throw new ControllerError('bad_lock', `${LOCK_FILE} is damaged: ${(cause as Error).message}. ${advice}`, { cause });
   }
 }

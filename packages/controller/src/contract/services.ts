@@ -43,6 +43,8 @@ export interface Services {
   readonly scope?: SiteScope;
   /** Replaces the facts of some hosts, to find out what depends on them. The result must never be applied. */
   readonly assumedFacts?: ReadonlyMap<string, JsonObject>;
+  /** Leaves resources that need an upload out of catalogs, so that it need not exist yet. Those catalogs are never applied. */
+  readonly omitsUploads?: boolean;
   /** Runs one of the controller's own commands on hosts. Its arguments are stored, so they must hold no secret. */
   readonly runCommand?: (
     hosts: readonly HostName[],

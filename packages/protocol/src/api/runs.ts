@@ -113,8 +113,8 @@ export const runRoutes = {
     z.strictObject({
       bundle: Sha256,
       like: HostName.nullable(),
-      /** Without `like`, treats hosts that have never connected as Ubuntu 24.04 on amd64. */
-      typical: z.boolean().optional(),
+      /** Omits uploaded files. Without `like`, it treats hosts that have never connected as Ubuntu 24.04 on amd64. */
+      forLock: z.boolean().optional(),
     }),
     SiteContents,
   ),

@@ -51,9 +51,10 @@ export const siteHandlers = (
       return { site, findings: [findingOf(error)] };
     }
   },
-  'site.contents': async ({ bundle, like, typical }, { scopes }) => {
-    const planning = withScopes(unscoped, scopes);
-    return contentsOf(planning, await withEnrolledHosts(planning, bundle), like ?? (typical ? TYPICAL_HOST : null));
+  'site.contents': async ({ bundle, like, forLock = false }, { scopes }) => {
+    const scoped = withScopes(unscoped, scopes);
+    const planning = { ...scoped, services: { ...scoped.services, omitsUploads: forLock } };
+    return contentsOf(planning, await withEnrolledHosts(planning, bundle), like ?? (forLock ? TYPICAL_HOST : null));
   },
   'site.preflight': async ({ bundle, measured }, { scopes, operator }) => {
     const planning = withScopes(unscoped, scopes);

@@ -76,6 +76,7 @@ async function catalogOf(
   // One at a time, so that the first invalid resource is the one reported.
   for (const resource of await withPackages(services, site, declared)) {
     const supported = forAgent(revision, checked(resource, packs));
+    if (services.omitsUploads && blobsIn(supported).length > 0) continue;
     resolved.push(await withImageId(services.blobs, await preferController(services.blobs, supported)));
   }
   const resources = resolved.map((resource) =>

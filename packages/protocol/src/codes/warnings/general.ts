@@ -10,6 +10,12 @@ export const GENERAL_WARNINGS = {
     meaning: 'A check could not run, so Rolecall does not know whether the problem that it looks for exists.',
     hint: 'fix the cause and try again, or check it yourself',
   },
+  insecure_mirror: {
+    meaning:
+      'A checksum in `rolecall.lock` came from a mirror without TLS, so anyone on the way could have replaced it.',
+    hint: "use an https mirror, or compare the checksum in rolecall.lock with the publisher's",
+    manual: 'how-to/sites/artifacts#use-a-mirror-or-a-proxy',
+  },
   command_warning: {
     meaning: 'A command or a host program printed a line that starts with `warning:` and has no code.',
     hint: 'see the documentation of the program that printed it',

@@ -673,7 +673,7 @@ export const COMMENTS: Readonly<Record<string, string>> = {
   "site.validate/input": "`skips` lists the preflight checks whose subject isn't known here.",
   "site.validate/output/warnings": "Includes every check that was skipped.",
   "site.contents": "Lists what a site's hosts download, based on their catalogs for a fresh install. Hosts that the controller has never seen are assumed to be `like` the given host.",
-  "site.contents/input/typical": "Without `like`, treats hosts that have never connected as Ubuntu 24.04 on amd64.",
+  "site.contents/input/forLock": "Omits uploaded files. Without `like`, it treats hosts that have never connected as Ubuntu 24.04 on amd64.",
   "site.graph": "Returns the dependency graph of an uploaded site.",
   "site.preflight": "Checks a site's requirements against its hosts or the given measurements, without changing anything.",
   "site.applied": "Finds the most recently applied site that contains this use or instance.",
