@@ -31,7 +31,7 @@ export const NODE = {
 } as const;
 export const CONTROL_PLANE = { ...NODE } as const;
 
-/** Where you serve Wire's charts `rabbitmq` and `databases-ephemeral`, as `helm package` writes them. */
+/** Your server for Wire's charts `rabbitmq` and `databases-ephemeral`, as `helm package` writes them. */
 const CHART_SERVER = 'https://files.example.com';
 export const CHARTS = {
   rabbitmq: { version: '5.29.0', chart: { url: `${CHART_SERVER}/rabbitmq-5.29.0.tgz` } },

@@ -66,7 +66,7 @@ test('refuses while the host is down, and then names the service that needs a re
   await until('it is offline', async () => !(await isConnected()));
   const refused = await fleet.cli(['hosts', 'remove', 'web-1', '-y']);
   expect(refused.exitCode).not.toBe(0);
-  expect(refused.stderr).toMatch(/cannot be asked what would stop.*hosts revoke web-1/s);
+  expect(refused.stderr).toMatch(/did not report what would stop.*hosts revoke web-1/s);
   await host.start();
   await until('it is connected', isConnected);
 

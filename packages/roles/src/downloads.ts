@@ -52,14 +52,13 @@ type OptionsOf<Kind extends 'artifact' | 'container', Key extends string> = NonN
   Parameters<KindFunction<Kinds[Kind], Key>>[1]
 >;
 
-/** The options of [the kind](kinds/artifact.md), with an optional `sha256`. */
-export type ArtifactOptions = Omit<OptionsOf<'artifact', 'path'>, 'sha256'> &
+type ArtifactOptions = Omit<OptionsOf<'artifact', 'path'>, 'sha256'> &
   Written<Pick<Download, 'sha256'>> &
   Pick<Download, 'checksums'>;
 
 /**
  * A release archive, unpacked into a directory for its version. Without `sha256`, its checksum comes from the site's
- * `rolecall.lock`.
+ * `rolecall.lock`. Options: see [artifact](kinds/artifact.md).
  *
  * @example
  *   artifact('/opt/shop', { version: '1.4.0', url: 'https://releases.example.net/shop-1.4.0.tar.gz' })
@@ -89,7 +88,7 @@ function lockedImage(tagged: string, at: Source): string {
 
 /**
  * A container as a systemd unit. A `service` with the same name runs it. The digest of a tag comes from the site's
- * `rolecall.lock`.
+ * `rolecall.lock`. Options: see [container](kinds/container.md).
  */
 export function container(
   name: string,

@@ -60,7 +60,7 @@ export {
   scriptsContext,
   withSelinux,
 } from './distribution.ts';
-export { type ArtifactOptions, artifact, container, type Download, type LockedDownload, locked } from './downloads.ts';
+export { artifact, container, type Download, type LockedDownload, locked } from './downloads.ts';
 export { type EnrolledOptions, enrolled } from './enrolled.ts';
 export { environmentFile } from './environment-file.ts';
 export { RoleError, refuse } from './error.ts';

@@ -28,7 +28,7 @@ export const releaseParam = z.object({
  * Adds upstream's addresses to a release, unless the site gives its own `url` or `sha256`.
  *
  * @example
- *   artifact('/opt/shop', fromUpstream(params.release, (version) => ({ url: `https://example.net/${version}.tar.gz` })))
+ *   artifact('/opt/shop', fromUpstream({ version: '1.4.0' }, (version) => ({ url: `https://example.net/${version}.tar.gz` })))
  */
 export function fromUpstream<Release extends Download & { readonly version: string }>(
   release: Release,

@@ -54,7 +54,7 @@ export const PUBLISHED = {
 };
 
 export interface Upstream extends Disposable {
-  /** What it serves. Tests may change it. */
+  /** The served files. Tests may change them. */
   readonly files: Files;
   /** The requests so far, as `CLIENT UPSTREAM_URL`. */
   readonly requests: string[];

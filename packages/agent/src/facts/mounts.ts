@@ -6,7 +6,7 @@ import type { FactSource } from './source.ts';
 /** Network file systems can hang, and the total of ZFS varies. */
 export const isMeasured = (mount: Mount): boolean => !isRemote(mount) && mount.type !== 'zfs';
 
-/** Returns the persistent mounts. `size` is 0 for those that are not measured. */
+/** Returns the persistent mounts. `size` is 0 unless `isMeasured`. */
 export const readMounts = (source: FactSource): Promise<Facts['mounts']> =>
   Promise.all(
     mountTable(source).map(async (mount) => ({

@@ -17,7 +17,7 @@ const NOT_PUBLISHED =
 
 export const fileNameOf = (url: string): string => decodeURIComponent(posix.basename(new URL(url).pathname));
 
-/** Returns true if nobody on the network can alter what comes from this address. */
+/** Returns true if a response from this address cannot be altered in transit. */
 export function isTrusted(address: string): boolean {
   const url = URL.parse(address);
   return url !== null && (url.protocol === 'https:' || isLoopback(url));

@@ -30,7 +30,7 @@ export const define: Define = (command, context) => {
   parameterOptions(command.command('lock'))
     .description("verify a site's downloads and image tags, and record their checksums in rolecall.lock")
     .argument(...SITE_ARGUMENT)
-    .option('--update', 'resolve the existing entries again, and show those that move')
+    .option('--update', 'resolve the existing entries again, and show the changes')
     .option(
       '--mirror <from=to>',
       'fetch from a mirror, on hosts too; the lock remembers it, and FROM= removes it (repeatable)',

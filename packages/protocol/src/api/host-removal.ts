@@ -17,15 +17,15 @@ export const Deadline = z.strictObject({
 });
 export type Deadline = z.infer<typeof Deadline>;
 
-/** What happens to a host without its agent. */
+/** The consequences of removing a host's agent. */
 export const RemovalReport = z.strictObject({
   /** Certificates that expire, and services that still use an earlier one. */
   deadlines: z.array(Deadline),
-  /** What stops at once. */
+  /** The features that stop immediately. */
   stops: z.array(z.string()),
-  /** What stays on the host. */
+  /** The things that stay on the host. */
   stays: z.array(z.strictObject({ title: z.string(), items: z.array(z.string()) })),
-  /** What could not be found out. */
+  /** The parts of the report that could not be determined. */
   unknown: z.array(z.string()),
 });
 export type RemovalReport = z.infer<typeof RemovalReport>;

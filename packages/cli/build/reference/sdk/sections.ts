@@ -78,7 +78,7 @@ export const SECTIONS: readonly Section[] = [
     introduction: `Each of these functions declares one resource, and links to the page that lists its options. Every kind also accepts
 the \`CommonOptions\` shown under [\`KindFunction\`](#type-kindfunction).`,
     hasResourceFunctions: true,
-    names: names('artifact ArtifactOptions container parallel afterRemoval apparmorRules Declared KindFunction Written'),
+    names: names('artifact container parallel afterRemoval apparmorRules Declared KindFunction Written'),
   },
   {
     title: 'Custom resource kinds',

@@ -42,7 +42,7 @@ export const execOn =
     }
     throw notRemoved(
       host,
-      `it cannot be asked what would stop (${why})`,
+      `it did not report what would stop (${why})`,
       `try again when it is connected. If the host no longer exists, run: controller hosts revoke ${host}`,
     );
   };
