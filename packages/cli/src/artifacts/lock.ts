@@ -31,7 +31,7 @@ export async function lockSite(context: Context, given: string | undefined, opti
     return EXIT.refused;
   }
   const site = siteFile(given);
-  const before = readLock(site);
+  const before = await readLock(site);
   const mirrors = withMirrors(before.mirrors, options.mirror ?? []);
   const downloads = await siteDownloads(controller, context, loaded.bundle, (options.like ?? null) as HostName | null);
   const after = await resolveEntries(context, downloads, before, { mirrors, update: options.update === true });

@@ -69,7 +69,7 @@ export async function buildSite(
       legalComments: 'none',
       plugins: [
         externalParameters,
-        lockModule(withoutLock || given === null ? undefined : readLock(path)),
+        lockModule(withoutLock || given === null ? undefined : await readLock(path)),
         fromOwnInstallation(library),
         limitImports(found.size),
         octalModes,

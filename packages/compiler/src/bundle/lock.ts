@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { ControllerError } from '@rolecall/protocol/controller-error';
-import { EMPTY_LOCK, LOCK_FILE, LOCK_GLOBAL, LockFile } from '@rolecall/protocol/lock-file';
+import { EMPTY_LOCK, LOCK_FILE, LOCK_GLOBAL, type LockFile } from '@rolecall/protocol/lock-file';
 import { readSavedText } from '@rolecall/protocol/saved-text';
 import type { Plugin } from 'esbuild';
 import { checkConfined } from './confine.ts';
@@ -15,14 +15,15 @@ export const lockPath = (site: string): string => join(dirname(site), LOCK_FILE)
  * Returns a site's lock, which is empty if there is no file.
  * @throws ControllerError `bad_lock`
  */
-export function readLock(site: string): LockFile {
+export async function readLock(site: string): Promise<LockFile> {
   const path = lockPath(site);
   if (!existsSync(path)) return EMPTY_LOCK;
+  const schema = (await import('@rolecall/protocol/lock-schema')).LockFile;
   try {
     checkConfined(path);
     const text = readSavedText(path, MAX_LOCK_BYTES);
     if (/^<{7} /m.test(text)) throw new Error('it has an unresolved merge conflict');
-    const { data, error } = LockFile.safeParse(JSON.parse(text));
+    const { data, error } = schema.safeParse(JSON.parse(text));
     if (data !== undefined) return data;
     throw new Error(error?.issues.map(({ path, message }) => [...path, message].join(': '))[0]);
   } catch (cause) {

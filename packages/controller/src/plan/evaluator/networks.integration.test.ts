@@ -19,7 +19,7 @@ const peers = [1, 2, 3].map((number) => {
 });
 
 beforeAll(async () => {
-  const bundled = await bundleSite(EXAMPLE);
+  const bundled = await bundleSite(EXAMPLE, {}, undefined, true);
   if (!bundled.ok) throw new Error(JSON.stringify(bundled.findings));
   dir = mkdtempSync(join(tmpdir(), 'rolecall-networks-'));
   const evaluations = { find: async () => undefined, keep: () => undefined };
