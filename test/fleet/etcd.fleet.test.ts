@@ -103,7 +103,7 @@ describe('the etcd example on three hosts', () => {
     [
       'a member that is not declared in the site',
       ["members = ['kv-1', 'kv-2', 'kv-3']", "members = ['kv-3']"],
-      /kv-[12] is a member.*member remove/,
+      /kv-[12] is a member.*etcd-member take-out kv-[12]/,
     ],
   ];
 
