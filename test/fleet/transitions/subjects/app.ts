@@ -83,6 +83,7 @@ export const subject: Subject = {
   refusals: { 'raw/ExecStartPre': { a: undefined, b: '/bin/false', message: /is running again with the previous/ } },
   reasons: {
     'git/ssh': 'It changes how the code is fetched, and not what runs. The web-roles suite uses it.',
+    'artifact/checksums': 'Only `controller artifacts lock` reads it. See lock-file.integration.test.ts.',
     'artifact/url': 'It changes how the code is fetched, and not what runs. The web-roles suite uses it.',
     npm: 'It only adds `npm ci` to `build`, which has a transition. The web-roles suite turns it on for a running server.',
     keep: 'A fresh host has one release whatever the limit. The web-roles suite changes it on a host with many.',

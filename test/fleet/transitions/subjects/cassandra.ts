@@ -107,6 +107,7 @@ export const subject: Subject = {
     replication: 'One member allows only one replica.',
     keyspaces: 'They are never dropped, and one member allows only one replica. See cassandra-single.long.test.ts.',
     'snapshots/keep': 'Only later snapshots show it. See the data-safety suite.',
+    'metrics/exporter/checksums': 'Only `controller artifacts lock` reads it. See lock-file.integration.test.ts.',
     'metrics/exporter/url': 'It only specifies where to download the same file.',
     startWithin: TIMEOUT,
     joinWithin: TIMEOUT,

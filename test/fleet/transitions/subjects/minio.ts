@@ -179,6 +179,8 @@ export const subject: Subject = {
     'client/sha256': ONE_BUILD,
     'release/url': DOWNLOAD,
     'client/url': DOWNLOAD,
+    'release/checksums': DOWNLOAD,
+    'client/checksums': DOWNLOAD,
     tls: 'These observations need TLS. minio-instances.long.test.ts switches a cluster in both directions.',
     replaces: 'It has an effect only during a take-over, which minio-instances.long.test.ts covers.',
     beside: NO_STATE,
