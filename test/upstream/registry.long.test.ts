@@ -42,7 +42,12 @@ beforeAll(async () => {
   const { port } = tokens.address() as AddressInfo;
   // The port is free on this other loopback address.
   address = `127.0.0.2:${port}`;
-  const token = { realm: `http://127.0.0.1:${port}/token`, service: 'test', issuer: 'test', rootcertbundle: 'cert.pem' };
+  const token = {
+    realm: `http://127.0.0.1:${port}/token`,
+    service: 'test',
+    issuer: 'test',
+    rootcertbundle: 'cert.pem',
+  };
   const config = { version: '0.1', storage: { inmemory: {} }, http: { addr: address }, auth: { token } };
   writeFileSync(join(folder, 'config.yml'), JSON.stringify(config));
   registry = spawn('usr/bin/docker-registry', ['serve', 'config.yml'], { cwd: folder, stdio: 'ignore' });
@@ -92,7 +97,8 @@ export default defineSite({ name: 'shop', hosts: { web: {} }, use: () => void ro
   return `${stdout}${stderr}`;
 }
 
-const digestOf = (image: string) => JSON.parse(readFileSync(join(folder, 'rolecall.lock'), 'utf8')).images[image]?.sha256;
+const digestOf = (image: string) =>
+  JSON.parse(readFileSync(join(folder, 'rolecall.lock'), 'utf8')).images[image]?.sha256;
 
 test('locks a tag through a mirror, and follows it only with --update', async () => {
   const image = 'registry.example.net/public/shop:1.4';

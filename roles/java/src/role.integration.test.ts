@@ -61,7 +61,9 @@ describe('java role', () => {
 
   test('names the versions that the distribution has, and how to get another', () => {
     const [first] = resources({ version: 17 }, { os: { ...os, version: '13' } });
-    expect(JSON.stringify(first)).toMatch(/debian 13 has Java 21 and 25, but not 17\..*controller artifacts add/);
+    expect(JSON.stringify(first)).toMatch(
+      /debian 13 has Java 21 and 25, but not 17\..*release: { version: '17.0.17\+10' }/,
+    );
   });
 
   test('outputs the home directory without needing host facts', () => {
