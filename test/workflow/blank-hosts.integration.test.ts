@@ -31,8 +31,8 @@ test('the three-tier example can be exported before its hosts exist', async () =
   expect((await contentsOfExample('three-tier')).packages).toContainEqual({ name: 'nginx', version: null });
 });
 
-test('the Kubernetes example is evaluated as far as its placeholder checksums', async () => {
-  await expect(contentsOfExample('kubernetes')).rejects.toThrow('the controller has no artifact with checksum');
+test('the Kubernetes example is evaluated as far as its missing lock', async () => {
+  await expect(contentsOfExample('kubernetes')).rejects.toThrow('linux-amd64.tar.gz is not in rolecall.lock');
 });
 
 test('a plan assumes nothing about a host that could not be inspected', async () => {
