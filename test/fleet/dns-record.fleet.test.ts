@@ -113,6 +113,8 @@ test('a plan reports the values as unknown while the server is down', async () =
   await applySite(fleet, site.path);
   await out(fleet.host('ns-1'), 'systemctl', 'stop', 'named');
   const { stdout } = await succeed(fleet, ['plan', site.path]);
-  expect(stdout).toMatch(/values: "unknown" → .*\n.*server: "\S+ did not respond: (connection refused|timed out)"/);
+  expect(stdout).toMatch(
+    /values: "unknown" → .*\n.*current state: unknown \(\S+ did not respond: (connection refused|timed out)\)/,
+  );
   expect((await applySite(fleet, site.path)).stdout).toContain('changed=');
 }, 300_000);
