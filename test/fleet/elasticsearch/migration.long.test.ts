@@ -2,9 +2,8 @@ import type { LabHost } from '../../lab/lab.ts';
 import { apply, LONG_MS, longTest, succeed, tryToApply } from '../harness/commands.ts';
 import { clusterId, nodeNames, request, untilStatus } from '../harness/elasticsearch/api.ts';
 import { type ElasticsearchClient, elasticsearchClient } from '../harness/elasticsearch/client.ts';
-import { NODES } from '../harness/elasticsearch/fleet.ts';
+import { ANY_DISK, NODES } from '../harness/elasticsearch/fleet.ts';
 import {
-  ANY_DISK,
   allowOpenFiles,
   type Build,
   installPackage,

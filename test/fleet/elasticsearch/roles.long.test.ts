@@ -1,8 +1,8 @@
 import type { LabHost } from '../../lab/lab.ts';
 import { apply, failureOf, LONG_MS, longTest, succeed } from '../harness/commands.ts';
 import { addDocuments, clusterId, countDocuments, request } from '../harness/elasticsearch/api.ts';
-import { NODES } from '../harness/elasticsearch/fleet.ts';
-import { ANY_DISK, allowOpenFiles, type Build, greetingPlugin, siteFor } from '../harness/elasticsearch/packaged.ts';
+import { ANY_DISK, NODES } from '../harness/elasticsearch/fleet.ts';
+import { allowOpenFiles, type Build, greetingPlugin, siteFor } from '../harness/elasticsearch/packaged.ts';
 import { reindexAround } from '../harness/elasticsearch/programs.ts';
 import { type Fleet, startFleet } from '../harness/fleet.ts';
 import { turnsOf } from '../harness/turns.ts';

@@ -1,12 +1,13 @@
 import type { LabHost } from '../../lab/lab.ts';
 import { apply, tryToApply } from '../harness/commands.ts';
 import { elasticsearchByHand } from '../harness/elasticsearch/by-hand.ts';
-import { type ElasticsearchFleet, NODES, startElasticsearchFleet } from '../harness/elasticsearch/fleet.ts';
+import { ANY_DISK, type ElasticsearchFleet, NODES, startElasticsearchFleet } from '../harness/elasticsearch/fleet.ts';
 import { out, until } from '../harness/fleet.ts';
 import { snapshot } from '../harness/snapshot.ts';
 
 /** Tests adopting a manually installed cluster with the layout of Elastic's packages. */
 let search: ElasticsearchFleet;
+const SETTINGS = { ...ANY_DISK, 'indices.query.bool.max_clause_count': 4096 };
 const snapshots = () => Promise.all(search.fleet.lab.hosts.map(snapshot));
 const curlJson = async (host: LabHost, ...args: readonly string[]): Promise<Record<string, unknown>> =>
   JSON.parse(await out(host, 'curl', '-sS', '--fail', '-H', 'content-type: application/json', ...args));
@@ -24,7 +25,7 @@ beforeAll(async () => {
         'network.publish_host': host.address,
         'discovery.seed_hosts': hosts.map(({ address }) => address),
         'cluster.initial_master_nodes': ['node-1', 'node-2', 'node-3'],
-        'indices.query.bool.max_clause_count': 4096,
+        ...SETTINGS,
       }),
     ),
   );
@@ -62,7 +63,7 @@ describe('a manually installed Elasticsearch cluster', () => {
   test('is adopted node by node, keeping its documents and staying available', async () => {
     const { hosts } = search.fleet.lab;
     const id = (await curlJson(hosts[0] as LabHost, url('/_cluster/state/version'))).cluster_uuid;
-    using site = search.site(['indices: {', "settings: { 'indices.query.bool.max_clause_count': 4096 }, indices: {"]);
+    using site = search.site(['indices: {', `settings: ${JSON.stringify(SETTINGS)}, indices: {`]);
     let isDone = false;
     const down: string[] = [];
     const watching = (async () => {

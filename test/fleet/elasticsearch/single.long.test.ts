@@ -9,7 +9,7 @@ import {
   untilStatus,
 } from '../harness/elasticsearch/api.ts';
 import { elasticsearchByHand } from '../harness/elasticsearch/by-hand.ts';
-import { type ElasticsearchFleet, startElasticsearchFleet } from '../harness/elasticsearch/fleet.ts';
+import { ANY_DISK, type ElasticsearchFleet, startElasticsearchFleet } from '../harness/elasticsearch/fleet.ts';
 import { out, until } from '../harness/fleet.ts';
 
 /** One server that was set up by hand, with snapshots and a keystore. The tests build on each other. */
@@ -19,7 +19,6 @@ let host: LabHost;
 const DATA = '/var/lib/elasticsearch';
 const KEYSTORE =
   'ES_PATH_CONF=/etc/elasticsearch ES_JAVA_HOME=/usr/lib/jvm/java-17-openjdk-amd64 /usr/share/elasticsearch/bin/elasticsearch-keystore';
-const ANY_DISK = { 'cluster.routing.allocation.disk.threshold_enabled': false };
 const SETTINGS = { ...ANY_DISK, 'path.repo': ['/srv/snapshots'] };
 
 const shell = (script: string): Promise<string> => out(host, 'sh', '-ec', script);

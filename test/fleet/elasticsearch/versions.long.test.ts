@@ -1,7 +1,7 @@
 import { apply, outputOf } from '../harness/commands.ts';
 import { call, contentsOf, fill, run, SHARED_REPOSITORY, startBackupFleet } from '../harness/elasticsearch/backup.ts';
-import { NODES } from '../harness/elasticsearch/fleet.ts';
-import { ANY_DISK, type Build, releaseOf, siteFor } from '../harness/elasticsearch/packaged.ts';
+import { ANY_DISK, NODES } from '../harness/elasticsearch/fleet.ts';
+import { type Build, releaseOf, siteFor } from '../harness/elasticsearch/packaged.ts';
 
 /** Every major version in the role's README, except Elasticsearch 8, which the other suites run. */
 const BUILDS: readonly (readonly [string, Build])[] = [

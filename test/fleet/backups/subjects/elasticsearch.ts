@@ -1,8 +1,8 @@
 import { artifact } from '../../../artifacts/artifact.ts';
 import { addArtifacts } from '../../harness/commands.ts';
 import { addDocuments, countDocuments, request } from '../../harness/elasticsearch/api.ts';
-import { JRE, LAB_PARAMS } from '../../harness/elasticsearch/fleet.ts';
-import { ANY_DISK, allowOpenFiles, releaseOf } from '../../harness/elasticsearch/packaged.ts';
+import { ANY_DISK, JRE, LAB_PARAMS } from '../../harness/elasticsearch/fleet.ts';
+import { allowOpenFiles, releaseOf } from '../../harness/elasticsearch/packaged.ts';
 import { type Fleet, out } from '../../harness/fleet.ts';
 import type { BackupSubject } from '../subject.ts';
 

@@ -30,7 +30,7 @@ export const LAB_PARAMS = [
  * Disables disk watermarks. Lab hosts share the test machine's disk, and the server allocates no replicas if that is
  * nearly full.
  */
-const ANY_DISK = "settings: { 'cluster.routing.allocation.disk.threshold_enabled': false }";
+export const ANY_DISK = { 'cluster.routing.allocation.disk.threshold_enabled': false };
 
 export interface ElasticsearchFleet {
   readonly fleet: Fleet;
@@ -50,17 +50,20 @@ export async function startElasticsearchFleet(
   const prepare = (host: LabHost) => host.copyTo(nofile.path, NOFILE);
   await Promise.all(fleet.lab.hosts.map(prepare));
   await addArtifacts(fleet, server.path);
-  const inLab: readonly (readonly [string, string])[] = [
-    ["product: 'elasticsearch',", `product: '${product}', format: 'zip',`],
-    ['indices: {', `${LAB_PARAMS}, indices: {`],
-  ];
   return {
     fleet,
     prepare,
     site: (...changes) => {
       const hasSettings = changes.some(([, to]) => to.includes('settings: {'));
-      const heap = `heap: '256MiB',${hasSettings ? '' : ` ${ANY_DISK},`}`;
-      return changedSite(EXAMPLE, uploaded('8.19.21', server.sha256), ...changes, ["heap: '1GiB',", heap], ...inLab);
+      const settings = hasSettings ? '' : `settings: ${JSON.stringify(ANY_DISK)}, `;
+      return changedSite(
+        EXAMPLE,
+        uploaded('8.19.21', server.sha256),
+        ...changes,
+        ["heap: '1GiB',", "heap: '256MiB',"],
+        ["product: 'elasticsearch',", `product: '${product}', format: 'zip',`],
+        ['indices: {', `${LAB_PARAMS}, ${settings}indices: {`],
+      );
     },
     get: (host, path) =>
       out(fleet.host(host), 'curl', '-K', CLIENT, '--fail', '--max-time', '10', `http://127.0.0.1:9200${path}`),

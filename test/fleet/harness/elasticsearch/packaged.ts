@@ -10,13 +10,12 @@ import type { LabHost } from '../../../lab/lab.ts';
 import { type ChangedSite, changedSite } from '../changed-site.ts';
 import { addArtifacts } from '../commands.ts';
 import type { Fleet } from '../fleet.ts';
-import { NOFILE } from './fleet.ts';
+import { ANY_DISK, NOFILE } from './fleet.ts';
 
 const SCRIPTS = join(import.meta.dirname, 'package');
 const EXAMPLE = join(import.meta.dirname, '../../../../examples/elasticsearch/site.ts');
 
 /** Settings for every lab host: it shares the machine's disk, and cannot raise the limit of memory maps. */
-export const ANY_DISK = { 'cluster.routing.allocation.disk.threshold_enabled': false };
 export const LAB_SETTINGS = { ...ANY_DISK, 'node.store.allow_mmap': false };
 
 /** A test build of the server, and the Java that it runs on. */

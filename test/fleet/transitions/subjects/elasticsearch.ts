@@ -3,13 +3,12 @@ import { artifact } from '../../../artifacts/artifact.ts';
 import { siteText } from '../../faults/subject.ts';
 import { addArtifacts } from '../../harness/commands.ts';
 import { elasticsearchByHand } from '../../harness/elasticsearch/by-hand.ts';
-import { JRE, NOFILE } from '../../harness/elasticsearch/fleet.ts';
+import { ANY_DISK, JRE, NOFILE } from '../../harness/elasticsearch/fleet.ts';
 import { until } from '../../harness/fleet.ts';
 import { code } from '../params.ts';
 import type { Server, Subject, Transition } from '../subject.ts';
 
 const FAST = ['-XX:TieredStopAtLevel=1', '-XX:+UnlockDiagnosticVMOptions', '-XX:-BytecodeVerificationRemote'];
-const ANY_DISK = { 'cluster.routing.allocation.disk.threshold_enabled': false };
 const SETTINGS = Object.entries({
   'action.destructive_requires_name': [true, false],
   'cluster.max_shards_per_node': [500, 2000],
