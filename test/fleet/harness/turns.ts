@@ -23,6 +23,9 @@ interface TurnEvent {
   readonly fault?: { readonly message: string } | null;
 }
 
+/** Matches the assignments that download and unpack while the server keeps running. */
+const UNDISRUPTIVE = /\/(stage|prepare)\//;
+
 /** Parses `--jsonl` output, which contains a plan followed by its apply. */
 const eventsOf = (jsonl: string): readonly TurnEvent[] =>
   jsonl
@@ -34,13 +37,13 @@ const eventsOf = (jsonl: string): readonly TurnEvent[] =>
 export const appliedIn = (jsonl: string): string =>
   eventsOf(jsonl).findLast(({ event }) => event === 'created')?.run ?? '';
 
-/** Extracts the turns of a use's instances from `--jsonl` output, in order. Staging does not count as disruptive. */
+/** Extracts the turns of a use's instances from `--jsonl` output, in order. */
 export function turnsOf(jsonl: string, use: string): readonly Turn[] {
   const events = eventsOf(jsonl);
   const began = new Map<string, number>();
   const proven = new Map<string, number>();
   for (const [index, { event, instance = '', assignment = '', probe, holds }] of events.entries()) {
-    const disturbs = event === 'assigned' && instance.startsWith(`${use}@`) && !assignment.includes('/stage/');
+    const disturbs = event === 'assigned' && instance.startsWith(`${use}@`) && !UNDISRUPTIVE.test(assignment);
     if (disturbs && !began.has(instance)) began.set(instance, index);
     if (event === 'probed' && probe === 'clusterProbe' && holds === true) proven.set(instance, index);
   }
