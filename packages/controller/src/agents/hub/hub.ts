@@ -8,6 +8,7 @@ import { HOST_DAYS } from '../../pki/ca/issue.ts';
 import { Intake } from '../../store/core/intake.ts';
 import { listClones } from '../../store/hosts/clones.ts';
 import { countSeen } from '../../store/hosts/hosts.ts';
+import { waitForAbandonedWork } from './abandoned-work.ts';
 import { sendAddresses, welcomeAddresses } from './addresses.ts';
 import { Admissions } from './admissions.ts';
 import { applyFor } from './agent-compatibility.ts';
@@ -123,10 +124,16 @@ export class AgentHub implements Hub {
     if (link !== undefined) await this.#hostRequests.give(link, catalog);
   }
 
-  readonly question: Hub['question'] = async (host, asks, sealed, withinMs) =>
-    asks.length === 0 ? [] : this.#hostRequests.question(this.#requireLink(host), asks, sealed, withinMs);
+  readonly question: Hub['question'] = async (host, asks, sealed, withinMs) => {
+    if (asks.length === 0) return [];
+    if (withinMs === undefined) await waitForAbandonedWork(this.#options.database, this.#requireLink(host));
+    return this.#hostRequests.question(this.#requireLink(host), asks, sealed, withinMs);
+  };
 
-  readonly plan: Hub['plan'] = async (host, request) => this.#hostRequests.plan(this.#requireLink(host), request);
+  readonly plan: Hub['plan'] = async (host, request) => {
+    await waitForAbandonedWork(this.#options.database, this.#requireLink(host));
+    return this.#hostRequests.plan(this.#requireLink(host), request);
+  };
 
   readonly exchange = (host: HostName, sent: Exchange) => this.#hostRequests.exchange(this.#requireLink(host), sent);
 
@@ -204,6 +211,7 @@ export class AgentHub implements Hub {
   #greet(link: Link, hello: FromAgentOf<'hello'>): void {
     link.revision = negotiateRevision(hello.revision);
     link.epoch = hello.epoch;
+    link.resumed = new Set(hello.active);
     const handlers = {
       admit: (previous: Link | undefined) => this.#welcome(link, hello, previous),
       conflict: (rival: Link) => this.#refuseClone(link, rival),

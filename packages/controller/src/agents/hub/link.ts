@@ -1,5 +1,12 @@
 import { randomBytes } from 'node:crypto';
-import { type FromAgentOf, type HostName, MAX_FRAME_BYTES, type Sha256, type ToAgent } from '@rolecall/protocol';
+import {
+  type AssignmentId,
+  type FromAgentOf,
+  type HostName,
+  MAX_FRAME_BYTES,
+  type Sha256,
+  type ToAgent,
+} from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import { SendQueue } from '@rolecall/protocol/send-queue';
 import type { AgentSocket } from './agent-socket.ts';
@@ -25,6 +32,10 @@ export class Link {
   renewing = false;
   /** Epoch of the agent's journal. Undefined until `hello`. */
   epoch: string | undefined;
+  /** In monotonic milliseconds. */
+  readonly openedAt = performance.now();
+  /** Assignments that the agent had accepted before this connection, and has not finished. */
+  resumed = new Set<AssignmentId>();
   /** Negotiated protocol revision. */
   revision = 1;
   /** Catalogs most recently sent inline. */

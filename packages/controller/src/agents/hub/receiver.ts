@@ -76,6 +76,7 @@ export class Receiver {
         this.#store(link, putDetails(link.host, message.hash, detailsIn(message.details)));
         return;
       case 'report':
+        if (message.body.report === 'finished') link.resumed.delete(message.body.assignment);
         intake.add({ sender: link, from: 'agent', load: () => this.#loadReport(link, message) });
         return;
       default:
