@@ -87,9 +87,9 @@ function onStdoutError(error: NodeJS.ErrnoException): never {
   process.exit(EXIT.refused);
 }
 
-/** Ignores EPIPE on stderr, so that the command continues without its messages. */
+/** A command or a server continues without its messages if their reader has gone, or their disk is full. */
 function onStderrError(error: NodeJS.ErrnoException): void {
-  if (error.code !== 'EPIPE') throw error;
+  if (!['EPIPE', 'ENOSPC', 'EDQUOT'].includes(error.code ?? '')) throw error;
 }
 
 /** Creates the root command with the global options, but no subcommands. */

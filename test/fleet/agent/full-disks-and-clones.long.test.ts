@@ -1,4 +1,4 @@
-import { mkdtempSync, rmdirSync, rmSync } from 'node:fs';
+import { mkdtempSync, rmdirSync, truncateSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { run } from '@rolecall/lab/command';
@@ -43,9 +43,11 @@ test("doctor names a host's full disk, and run frees it", async () => {
 });
 
 test("commands and doctor name the controller's full disk", async () => {
-  const filler = join(data, 'filler');
-  await run(['dd', 'if=/dev/zero', `of=${filler}`, 'bs=1M']);
+  // The controller's own log fills the disk, so the line about h1's lost connection cannot be written.
+  const log = join(data, 'log');
+  await run(['dd', 'if=/dev/zero', `of=${log}`, 'bs=1M']);
   try {
+    await out(lab.host('h1'), 'systemctl', 'restart', 'rolecall-agent');
     // The write-ahead log may have room for a few more commits.
     await until('a command is refused', async () => {
       const { stderr } = await controller.cli(['run', 'h2', '--', 'true', 'x'.repeat(60_000)]);
@@ -56,7 +58,7 @@ test("commands and doctor name the controller's full disk", async () => {
       stdout: expect.stringContaining("the controller's disk is full"),
     });
   } finally {
-    rmSync(filler);
+    truncateSync(log);
   }
   await until('commands work again', async () => (await controller.cli(['run', '*', '--', 'true'])).exitCode === 0);
   expect(await doctor()).not.toContain('is full');

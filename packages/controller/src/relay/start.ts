@@ -1,8 +1,8 @@
 import { setMaxListeners } from 'node:events';
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { pino } from 'pino';
 import { MAX_RELAY_CONNECTIONS } from '../agents/relays/multiplexer.ts';
+import { openLog } from '../log.ts';
 import { listenSecure } from '../server/listen.ts';
 import { lockData } from '../store/disk/data-lock.ts';
 import { RelayedAgents } from './agents.ts';
@@ -35,7 +35,7 @@ export interface RunningRelay {
  */
 export async function startRelay(options: RelayOptions): Promise<RunningRelay> {
   const { directory } = options;
-  const log = pino({ level: options.logLevel ?? 'info' }, pino.destination(2));
+  const log = openLog(options.logLevel);
   mkdirSync(directory, { recursive: true, mode: 0o700 });
   await using opened = new AsyncDisposableStack();
   opened.adopt(lockData(directory), (lock) => lock.release());

@@ -3,7 +3,7 @@ import type { Server } from 'node:http';
 import { hostname } from 'node:os';
 import { join } from 'node:path';
 import type { Logger } from 'pino';
-import { pino } from 'pino';
+import { openLog } from '../log.ts';
 import { HostCa } from '../pki/ca/host-ca.ts';
 import { defaultAddress, parseAdvertised, urlOf } from './advertise.ts';
 import { followBrowserCertificate } from './browser-certificate.ts';
@@ -31,7 +31,7 @@ export interface Endpoint {
 /** Listens on the port and on the local socket. */
 export async function openEndpoint(options: ControllerOptions, opened: AsyncDisposableStack): Promise<Endpoint> {
   const { data } = options;
-  const log = pino({ level: options.logLevel ?? 'info' }, pino.destination(2));
+  const log = openLog(options.logLevel);
   const hostCa = await HostCa.open(join(data, 'ca'), options.lifetimes);
   const advertised = options.advertise === undefined ? [] : parseAdvertised(options.advertise);
   const advertise = advertised[0] ?? (options.standalone ? LOOPBACK : defaultAddress());
