@@ -31,7 +31,10 @@ test('a simulation predicts the files that package scripts write, without changi
   const plan = await simulated(fleet, SITE, 'db-1');
   expect(effects(before, await tree(host))).toEqual([]);
   expect(plan.packages).toEqual([{ name: 'writes', from: null, to: '1.0' }]);
-  expect(plan.unknown).toEqual(['command:say hello was not simulated']);
+  expect(plan.unknown).toEqual([
+    'command:say hello was not simulated',
+    'the new content of /etc/scripted-last.conf failed validation: cat exited with 1 (the validator may need something that was not simulated)',
+  ]);
   await apply(fleet, SITE);
   const real = effects(before, await tree(host));
   expect(real).toEqual(expect.arrayContaining(['created /srv/made/file', 'removed /etc/issue.net']));

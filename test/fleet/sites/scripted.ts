@@ -11,7 +11,8 @@ const scripted = defineRole({
     cron('scripted', { schedule: '0 3 * * *', user: 'root', command: 'true' }),
     limits('root', { soft: { nofile: 4096 } }),
     timezone('Etc/UTC'),
-    command('say hello', { argv: ['true'] }),
+    command('say hello', { argv: ['touch', '/run/hello'] }),
+    file('/etc/scripted-last.conf', { content: 'two\n', validate: ['cat', '/run/hello', '{}'] }),
   ],
 });
 

@@ -34,11 +34,12 @@ export async function simulateIsolated(): Promise<void> {
     maxBuffer: 16 * 1024 * 1024,
     stdio: ['pipe', 'pipe', 'inherit'],
   });
-  const { untried, fault } = JSON.parse(output.toString('utf8')) as Tried;
+  const { untried, invalid, fault } = JSON.parse(output.toString('utf8')) as Tried;
   const files = effectsOn(copy, request.hide);
   const unknown = [
     ...copy.unknown,
     ...untried.map((id) => `${id} was not simulated`),
+    ...invalid.map((message) => `${message} (the validator may need something that was not simulated)`),
     ...(fault === undefined ? [] : [`the simulation stopped early: ${fault.message}`]),
     ...(files.length > MAX_EFFECTS ? [`${files.length - MAX_EFFECTS} more files differ`] : []),
   ].map((warning) => warning.slice(0, 1024));

@@ -1,5 +1,6 @@
 import type { Command, Completed, Host, PendingRestart } from '@rolecall/resources';
 import { ResourceError } from '@rolecall/resources/error';
+import { codeOf } from '../../error.ts';
 import type { Accounts } from '../../host/accounts.ts';
 import { effectsWith } from '../../host/host.ts';
 import { query } from '../../host/query.ts';
@@ -9,8 +10,10 @@ import { query } from '../../host/query.ts';
  *
  * The copy has no systemd: systemctl queries return empty output and actions are treated as successful. Only `enable`
  * and `disable` really run, because they just change symlinks.
+ *
+ * A validator may need something that was not simulated, so a file that it rejects is reported, and written anyway.
  */
-export function directHost(accounts: Accounts): Host {
+export function directHost(accounts: Accounts, onInvalid: (error: unknown) => void): Host {
   const runOne = async (
     original: readonly string[],
     { timeoutMs, environment, input }: Command,
@@ -28,8 +31,21 @@ export function directHost(accounts: Accounts): Host {
     return completed;
   };
   const effects = effectsWith(accounts, run);
+  const writeFile: Host['writeFile'] = async (path, file) => {
+    try {
+      await effects.writeFile(path, file);
+    } catch (thrown) {
+      if (codeOf(thrown) !== 'invalid_content') throw thrown;
+      onInvalid(thrown);
+      await effects.writeFile(path, { ...file, validate: undefined });
+    }
+  };
   return {
     ...effects,
+    writeFile,
+    writeFiles: async (files) => {
+      for (const { path, file } of files) await writeFile(path, file);
+    },
     query: async (argv, as) => (isSystemctl(argv) ? DONE : effects.query(argv, as)),
     unpack: () =>
       Promise.reject(new ResourceError('not_on_a_copy', 'artifacts are not downloaded during a simulation')),

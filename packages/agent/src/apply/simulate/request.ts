@@ -19,5 +19,7 @@ export interface SimulationRequest {
  */
 export interface Tried {
   readonly untried: readonly string[];
+  /** The errors of validators that rejected a file. */
+  readonly invalid: readonly string[];
   readonly fault?: Fault | undefined;
 }

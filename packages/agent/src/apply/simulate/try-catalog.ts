@@ -14,7 +14,8 @@ type RequestedResource = SimulationRequest['resources'][number];
 
 /** Applies a catalog inside the copy that this process runs in, skipping resources that can't be simulated. */
 export async function tryCatalog({ resources, removed, hide, packs }: SimulationRequest): Promise<Tried> {
-  const host = directHost(new Accounts());
+  const invalid: string[] = [];
+  const host = directHost(new Accounts(), (error) => invalid.push(faultOf(error, hide).message));
   const providerOf = await providersOf([...resources, ...removed], packs);
   const canBeTried = ({ resource }: Pick<RequestedResource, 'resource'>): boolean =>
     providerOf(resource)?.simulates === true;
@@ -36,8 +37,8 @@ export async function tryCatalog({ resources, removed, hide, packs }: Simulation
     begun: new Map(),
   };
   const { fault } = await applyCatalog(work, hooks);
-  if (fault !== undefined) return { untried, fault };
-  return { untried, fault: await removeResources(removed.filter(canBeTried), providerOf, host, hide) };
+  if (fault !== undefined) return { untried, invalid, fault };
+  return { untried, invalid, fault: await removeResources(removed.filter(canBeTried), providerOf, host, hide) };
 }
 
 async function removeResources(
