@@ -24,8 +24,9 @@ const GUARD_LINK = 'created /etc/systemd/system/multi-user.target.wants/rolecall
 /** The code and the runtime of host programs come from an artifact and a command, which the plan lists as unknown. */
 const HOST_PROGRAMS = /^created \/usr\/local\/lib\/rolecall\/(node\/|programs\/[a-z-]+(\/|$))/;
 
-/** This comes from a command too. */
-const COPIES_REPORT = /^created \/var\/lib\/rolecall-backups\/\.redis\.copies(\.lock)?$/;
+/** Commands write these too. */
+const WRITTEN_BY_COMMANDS =
+  /^created \/var\/lib\/(rolecall-backups\/\.redis\.copies(\.lock)?|misc\/rolecall-redis\.pin)$/;
 
 let fleet: Fleet;
 
@@ -46,9 +47,10 @@ test('a simulated plan of the Redis and Prometheus example lists every file and 
   expect(effects(before, await tree(host))).toEqual([]);
   await apply(fleet, REDIS);
   const real = effects(before, await tree(host)).filter(
-    (effect) => !HOST_PROGRAMS.test(effect) && !COPIES_REPORT.test(effect),
+    (effect) => !HOST_PROGRAMS.test(effect) && !WRITTEN_BY_COMMANDS.test(effect),
   );
   expect(plan.unknown).toContain('command:list the local copies of redis was not simulated');
+  expect(plan.unknown).toContain('command:pin the major version of Redis was not simulated');
   expect(plan.unknown).toContain('command:install Node for host programs was not simulated');
   expect(plan.unknown).toContain('artifact:/usr/local/lib/rolecall/programs/redis-member was not simulated');
   const withoutServiceFiles = (all: readonly string[]) => all.filter((effect) => !WRITTEN_BY_SERVICES.test(effect));
