@@ -25,6 +25,8 @@ const why = (changes: object) =>
 test.each([
   ['a changed setting', {}],
   ['a changed upstream', edited('proxy_pass http://a;', 'proxy_pass http://b;')],
+  ['a data path that only gains a comma', edited('  "data-root": "/mnt/a"', '  "data-root": "/mnt/a",')],
+  ['a change next to a password', edited('{ "password": "old" }', '{ "password": "old", "size": "lots" }')],
   ['the same data paths', { service: serviceWith({ unlessChanged: ['/a'] }) }],
   ['a take-over', { previous: undefined }],
 ])('undoes %s', (_, changes) => {
@@ -44,6 +46,7 @@ test.each([
   ['a credential in /etc/db.conf', edited('ADMIN_PASSWORD=old', '')],
   ['a credential in /etc/db.conf', edited('SECRET_KEY_BASE=old', 'SECRET_KEY_BASE=new')],
   ['a data path in /etc/db.conf', edited('', '"data-root": "/mnt/new"')],
+  ['a data path in /etc/db.conf', edited('{ "a": "b", "data": "/old" }', '{ "a": "b", "data": "/new" }')],
   ['a data path in /etc/db.conf', edited('PGDATA=/mnt/old', '')],
   ['a credential in /etc/db.conf', edited('URL=postgres://app:old@db/shop', '')],
   ['none of its files changed', { files: [] }],
