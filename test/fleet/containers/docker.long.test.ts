@@ -190,7 +190,7 @@ longTest('live-restore takes effect before a restart in the same apply, and a br
 longTest('removing the role stops only the project that it started, and keeps every volume', async () => {
   const params = site();
   const second = { compose: file({ db: { ...IDLE, volumes: ['data:/data'] } }) };
-  const output = await apply(fleet, ...siteWith({ ...params, projects: { ...params.projects, second } }));
+  const output = await apply(fleet, ...siteWith({ ...params, projects: { ...params.projects, second } }), '--diff');
   expect(output).toMatch(/create db \(from \S+@sha256:/);
   await apply(fleet, ANY_ROLE_SITE, ...withRole('none'));
   expect(await docker('volume', 'ls', '-q')).toBe('second_data\nshop_data');
