@@ -205,9 +205,6 @@ longTest('a host without Docker gets the engine with its defaults', async () => 
     `docker ps -q | xargs docker rm -f; systemctl stop docker.socket docker
     DEBIAN_FRONTEND=noninteractive apt-get purge -y -q docker.io docker-cli docker-compose; rm /etc/docker/daemon.json`,
   );
-  // The purge has deleted the engine's data.
-  expect(await failToApply(fleet, ...siteWith(site()))).toContain('rolecall-guard-docker reset');
-  await out(host(), '/usr/local/sbin/rolecall-guard-docker', 'reset');
   await apply(fleet, ...siteWith(site()));
   expect(await docker('info', '--format={{.LiveRestoreEnabled}} {{.LoggingDriver}}')).toBe('true local');
   expect(await read('web', '/version')).toBe('two');
