@@ -1,10 +1,12 @@
 import type { Answer, Ask, SealedSecret, Sha256, ToAgentOf } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import type { HostPlanRequest, Planned } from '../../contract/hub.ts';
+import { waitForAbandonedWork } from './abandoned-work.ts';
 import { asksFor, isKnownAt, planFor, TOO_OLD } from './agent-compatibility.ts';
 import { collectPlan } from './collect-plan.ts';
-import { type SmallCatalog, sendCatalogInline } from './inline-catalog.ts';
+import { sendCatalogInline } from './inline-catalog.ts';
 import type { Link } from './link.ts';
+import type { HubOptions } from './options.ts';
 import type { Requests } from './requests.ts';
 
 /** Added to the timeouts of the queries themselves. */
@@ -21,11 +23,11 @@ export type Exchange = Omit<ToAgentOf<'exchange'>, 'type' | 'id'>;
 /** Sends queries and plan requests over a connection, and collects the responses. */
 export class HostRequests {
   readonly #requests: Requests;
-  readonly #smallCatalog: SmallCatalog | undefined;
+  readonly #options: HubOptions;
 
-  constructor(requests: Requests, smallCatalog: SmallCatalog | undefined) {
+  constructor(requests: Requests, options: HubOptions) {
     this.#requests = requests;
-    this.#smallCatalog = smallCatalog;
+    this.#options = options;
   }
 
   async question(
@@ -40,6 +42,7 @@ export class HostRequests {
       const answers = [...(await this.question(link, supported, sealed, withinMs))];
       return asks.map((ask) => (isKnownAt(link.revision, ask) ? (answers.shift() as Answer) : TOO_OLD));
     }
+    if (withinMs === undefined) await this.#waitUntilReady(link);
     const deadlineMs =
       withinMs ?? asks.reduce((sum, ask) => sum + ('timeoutMs' in ask ? ask.timeoutMs : 0), QUESTION_MS);
     const send = (id: string) => link.send({ type: 'question', id, asks: asksFor(link, asks), sealed: [...sealed] });
@@ -51,7 +54,7 @@ export class HostRequests {
   async plan(link: Link, planRequest: HostPlanRequest): Promise<Planned> {
     const request = planFor(link, planRequest);
     await this.give(link, planRequest.catalog);
-    if (!link.isOpen) throw new ControllerError('unreachable', `${link.host} disconnected before responding`);
+    await this.#waitUntilReady(link);
     const send = (id: string) => link.send({ type: 'plan', id, ...request });
     return this.#requests.ask<Planned>(link, planRequest.simulate ? SIMULATED_MS : PLAN_PART_MS, send, collectPlan());
   }
@@ -65,7 +68,12 @@ export class HostRequests {
 
   /** Sends a small catalog ahead of the work that refers to it. */
   async give(link: Link, catalog: Sha256): Promise<void> {
-    const smallCatalog = this.#smallCatalog;
+    const { smallCatalog } = this.#options;
     if (smallCatalog !== undefined) await sendCatalogInline(link, catalog, smallCatalog);
+  }
+
+  async #waitUntilReady(link: Link): Promise<void> {
+    await waitForAbandonedWork(this.#options.database, link);
+    if (!link.isOpen) throw new ControllerError('unreachable', `${link.host} disconnected before responding`);
   }
 }

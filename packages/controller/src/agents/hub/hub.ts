@@ -8,7 +8,6 @@ import { HOST_DAYS } from '../../pki/ca/issue.ts';
 import { Intake } from '../../store/core/intake.ts';
 import { listClones } from '../../store/hosts/clones.ts';
 import { countSeen } from '../../store/hosts/hosts.ts';
-import { waitForAbandonedWork } from './abandoned-work.ts';
 import { sendAddresses, welcomeAddresses } from './addresses.ts';
 import { Admissions } from './admissions.ts';
 import { applyFor } from './agent-compatibility.ts';
@@ -70,7 +69,7 @@ export class AgentHub implements Hub {
       tell: (link, callback) => this.#notify(link, callback),
       refuse,
     });
-    this.#hostRequests = new HostRequests(this.#requests, options.smallCatalog);
+    this.#hostRequests = new HostRequests(this.#requests, options);
     this.#admissions = new Admissions(options.cloneProbeMs);
     // Make the remaining agent reconnect, so that both sides resend whatever the other has missed.
     this.#clones = new Clones(options, (host) => this.#admissions.links.get(host)?.close(CLOSE.goingAway, 'reconnect'));
@@ -124,16 +123,10 @@ export class AgentHub implements Hub {
     if (link !== undefined) await this.#hostRequests.give(link, catalog);
   }
 
-  readonly question: Hub['question'] = async (host, asks, sealed, withinMs) => {
-    if (asks.length === 0) return [];
-    if (withinMs === undefined) await waitForAbandonedWork(this.#options.database, this.#requireLink(host));
-    return this.#hostRequests.question(this.#requireLink(host), asks, sealed, withinMs);
-  };
+  readonly question: Hub['question'] = async (host, asks, sealed, withinMs) =>
+    asks.length === 0 ? [] : this.#hostRequests.question(this.#requireLink(host), asks, sealed, withinMs);
 
-  readonly plan: Hub['plan'] = async (host, request) => {
-    await waitForAbandonedWork(this.#options.database, this.#requireLink(host));
-    return this.#hostRequests.plan(this.#requireLink(host), request);
-  };
+  readonly plan: Hub['plan'] = async (host, request) => this.#hostRequests.plan(this.#requireLink(host), request);
 
   readonly exchange = (host: HostName, sent: Exchange) => this.#hostRequests.exchange(this.#requireLink(host), sent);
 
