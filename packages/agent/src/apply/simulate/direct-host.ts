@@ -30,7 +30,8 @@ export function directHost(accounts: Accounts, onInvalid: (error: unknown) => vo
     }
     return completed;
   };
-  const effects = effectsWith(accounts, run);
+  // Without `writeFiles`, every file goes through `writeFile` below.
+  const { writeFiles: _, ...effects } = effectsWith(accounts, run);
   const writeFile: Host['writeFile'] = async (path, file) => {
     try {
       await effects.writeFile(path, file);
@@ -43,9 +44,6 @@ export function directHost(accounts: Accounts, onInvalid: (error: unknown) => vo
   return {
     ...effects,
     writeFile,
-    writeFiles: async (files) => {
-      for (const { path, file } of files) await writeFile(path, file);
-    },
     query: async (argv, as) => (isSystemctl(argv) ? DONE : effects.query(argv, as)),
     unpack: () =>
       Promise.reject(new ResourceError('not_on_a_copy', 'artifacts are not downloaded during a simulation')),
