@@ -50,15 +50,6 @@ test.each<[Engine, string | null]>([
 describe('members with different versions', () => {
   const decide = (...hosts: readonly Partial<Installation>[]) => decideVersions('redis', observed(...hosts), 'db-1');
 
-  test('rejects a new member whose version is unknown, but not an offline host', () => {
-    const unknown = { is: 'unknown', reason: 'timed out' } as const;
-    const installation = { ...observed({ version: '5:7.0.15-1' }).installation, 'db-2': unknown };
-    const decideWith = (is: 'absent' | 'unknown') =>
-      decideVersions('redis', { ...observed(), installation, server: { 'db-2': { is, reason: '' } } }, 'db-1');
-    expect(() => decideWith('absent')).toThrow('could not read which version and modules db-2 has (timed out)');
-    expect(decideWith('unknown')).toEqual({});
-  });
-
   test.each([
     ['6:8.2.1-1rl1~bookworm1', '5:7.0.15-1'],
     ['6:8.10.0-1rl1~bookworm1', '6:8.8.0-1rl1~bookworm1'],

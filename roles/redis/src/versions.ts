@@ -63,26 +63,17 @@ export function refuseOtherEngine(engine: Engine, { record }: View, { installati
   }
 }
 
-/** A host without a server may be about to join, and cannot be compared with the primary unless its packages are known. */
-function refuseUnread({ installation = {}, server }: Observed): void {
-  for (const [host, answer] of Object.entries(installation))
-    if (answer.is === 'unknown' && server[host]?.is === 'absent')
-      refuse(`could not read which version and modules ${host} has (${answer.reason}): try again`);
-}
-
 /**
  * Compares the members' versions. A release series may write data that the previous one cannot read.
  * @throws RoleError if a joining host is older than the primary
  */
-export function decideVersions(engine: Engine, answers: Observed, primary: string): VersionDecision {
-  const { installation } = answers;
+export function decideVersions(engine: Engine, { installation }: Observed, primary: string): VersionDecision {
   const { title, majors, unmaintained, recommended } = ENGINES[engine];
   const hosts = valuesByHost(installation).flatMap(([host, found]) => {
     const version = parseVersion(found.version);
     return version !== undefined && majors.includes(version.major) ? [{ ...found, ...version, host }] : [];
   });
   const source = hosts.find(({ host }) => host === primary);
-  if (source?.installed === true) refuseUnread(answers);
   const older = hosts.find(
     (found) => source !== undefined && !found.member && compareVersions(found.series, source.series) < 0,
   );

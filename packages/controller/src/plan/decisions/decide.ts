@@ -55,9 +55,11 @@ export async function decide(
   // For a new cluster, `observe` and `decide` must see a null record. Later calls get the new one.
   const asking = { ...before, record: known };
   const shouldObserve = observes && role.has.includes('observe');
-  if (shouldObserve && !asked && known === null && formsCluster({ role }))
-    requireAllOnline(services, before.use, hosts);
+  const needsAll = shouldObserve && !asked && known === null && formsCluster({ role });
+  if (needsAll) requireAllOnline(services, before.use, hosts);
   const answers = shouldObserve ? await observe(services, evaluator, asking, observed) : {};
+  // A member may have gone offline instead of answering.
+  if (needsAll) requireAllOnline(services, before.use, hosts);
   const decided = role.has.includes('decide')
     ? await evaluator.ask({
         call: 'decide',

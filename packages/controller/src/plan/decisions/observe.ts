@@ -9,6 +9,9 @@ import type { UseContext } from '../prepared.ts';
 import { isPrivateAnswer } from '../scope/private-files.ts';
 import { UNAPPROVED, whyWithheld } from '../scope/withheld.ts';
 
+/** Together, their timeouts outlast the three heartbeats for which a dead host still counts as connected. */
+const MAX_ATTEMPTS = 4;
+
 export type Answers = Record<string, Record<HostName, Answer>>;
 
 /** The answers of one plan, by host and queries. The parts of a playbook's play all ask the same. */
@@ -60,15 +63,28 @@ async function askMember(
   host: HostName,
   asks: readonly Ask[],
 ): Promise<readonly (Answer | undefined)[]> {
-  if (services.unapproved === undefined) return askHost(services, host, asks);
+  if (services.unapproved === undefined) return askWhileConnected(services, host, asks);
   const reasons = await Promise.all(asks.map((ask) => whyWithheld(services, source, host, ask)));
   const withheld = reasons.find((reason) => reason !== undefined);
   if (withheld !== undefined && !(await services.unapproved.isJoining(source, host))) {
     throw new ControllerError(UNAPPROVED, withheld);
   }
   const allowed = asks.filter((_, index) => reasons[index] === undefined);
-  const answers = [...(await askHost(services, host, allowed))];
+  const answers = [...(await askWhileConnected(services, host, allowed))];
   return reasons.map((reason) => (reason === undefined ? answers.shift() : { is: 'absent', reason }));
+}
+
+/** A role takes a member without answers to be offline, so that must be true. */
+async function askWhileConnected(
+  services: Services,
+  host: HostName,
+  asks: readonly Ask[],
+): Promise<readonly (Answer | undefined)[]> {
+  for (let attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
+    const answers = await askHost(services, host, asks);
+    if (!answers.includes(undefined) || !services.hub.isLinked(host)) return answers;
+  }
+  return asks.map(() => ({ is: 'unknown', reason: 'the host is connected, but does not respond' }));
 }
 
 function hintFor(ask: Ask, reason: string): string {
