@@ -1,9 +1,10 @@
+import { compareTexts } from '../side-effects/changed-lines.ts';
 import { whyNotUndo } from './obstacles.ts';
 
 const serviceWith = (undoFailedRestart: unknown) => ({ kind: 'service', key: 'db', params: { undoFailedRestart } });
 const conf = { kind: 'file', key: '/etc/db.conf', params: {} };
-const edited = (removed: string, added: string) => ({
-  files: [{ resource: conf, removed: [removed], added: [added] }],
+const edited = (before: string, now: string) => ({
+  files: [{ resource: conf, ...compareTexts([before], [now]) }],
 });
 const baseline = (service: object, pendingRestarts: string[] = []) => ({
   baseline: { activity: { services: [{ stopsWith: ['db.service'], ...service }] }, pendingRestarts },
@@ -25,7 +26,7 @@ const why = (changes: object) =>
 test.each([
   ['a changed setting', {}],
   ['a changed upstream', edited('proxy_pass http://a;', 'proxy_pass http://b;')],
-  ['a data path that only gains a comma', edited('  "data-root": "/mnt/a"', '  "data-root": "/mnt/a",')],
+  ['a data path that only gains a comma', edited('{\n"data": ["/a"]\n}', '{\n"data": ["/a"],\n"size": 1\n}')],
   ['a change next to a password', edited('{ "password": "old" }', '{ "password": "old", "size": "lots" }')],
   ['the same data paths', { service: serviceWith({ unlessChanged: ['/a'] }) }],
   ['a take-over', { previous: undefined }],
@@ -46,9 +47,11 @@ test.each([
   ['a credential in /etc/db.conf', edited('ADMIN_PASSWORD=old', '')],
   ['a credential in /etc/db.conf', edited('SECRET_KEY_BASE=old', 'SECRET_KEY_BASE=new')],
   ['a data path in /etc/db.conf', edited('', '"data-root": "/mnt/new"')],
-  ['a data path in /etc/db.conf', edited('{ "a": "b", "data": "/old" }', '{ "a": "b", "data": "/new" }')],
   ['a data path in /etc/db.conf', edited('PGDATA=/mnt/old', '')],
   ['a credential in /etc/db.conf', edited('URL=postgres://app:old@db/shop', '')],
+  ['a credential in', edited('[{"password":"A"},{"password":"A"}]', '[{"password":"B"},{"password":"A"}]')],
+  ['a credential in', edited('{"password":{"app":"A"}}', '{"password":{"app":"B"}}')],
+  ['a data path in', edited('{"a":{"data":"/a"},"b":{"data":"/b"}}', '{"a":{"data":"/b"},"b":{"data":"/a"}}')],
   ['none of its files changed', { files: [] }],
 ])('does not undo: %s', (reason, changes) => {
   expect(why(changes)).toContain(reason);

@@ -36,17 +36,6 @@ const CREDENTIAL_FILE = /(passwd|acl|hba\.conf|keys?|crl|\.pem)$/;
 const sets = (settings: readonly RegExp[], lines: readonly string[]): boolean =>
   lines.some((line) => settings.some((setting) => setting.test(line)));
 
-const JSON_STRING_MEMBER = /"[^"]+"\s*:\s*"(?:[^"\\]|\\.)*"/g;
-
-/** A line of JSON also changes if it gains a comma, or if another member on it changes. */
-function withoutUnchangedMembers<File extends ChangedLines>(file: File): File {
-  const without = (lines: readonly string[], others: readonly string[]): readonly string[] => {
-    const unchanged = new Set(others.flatMap((line) => line.match(JSON_STRING_MEMBER) ?? []));
-    return lines.map((line) => line.replace(JSON_STRING_MEMBER, (member) => (unchanged.has(member) ? '' : member)));
-  };
-  return { ...file, added: without(file.added, file.removed), removed: without(file.removed, file.added) };
-}
-
 const isConfiguration = ({ kind, params }: CatalogResource): boolean =>
   params.changesNothing === true || (CONFIGURATION.test(kind) && (Number(params.mode ?? 0) & 0o111) === 0);
 
@@ -89,9 +78,5 @@ function whyFilesUnsuitable({ files }: UndoCase): string | undefined {
 }
 
 /** Returns why restoring the files could do harm or would not help, or undefined if it is safe. Pure. */
-export function whyNotUndo(given: UndoCase): string | undefined {
-  const undo = { ...given, files: given.files.map(withoutUnchangedMembers) };
-  return (
-    whyNotHealthy(undo) ?? whyMoreThanConfiguration(undo) ?? whyCredentialChanged(undo) ?? whyFilesUnsuitable(undo)
-  );
-}
+export const whyNotUndo = (undo: UndoCase): string | undefined =>
+  whyNotHealthy(undo) ?? whyMoreThanConfiguration(undo) ?? whyCredentialChanged(undo) ?? whyFilesUnsuitable(undo);
