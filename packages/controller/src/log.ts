@@ -1,4 +1,8 @@
 import { type Logger, pino } from 'pino';
 
-/** Logs to stderr. `pino.destination` would throw on a full disk, and then retry forever instead of exiting. */
-export const openLog = (level = 'info'): Logger => pino({ level }, process.stderr);
+/**
+ * Logs to stderr. On a full disk, `pino.destination` would throw, and then retry forever instead of exiting. On a
+ * terminal, `process.stderr` would block whenever its reader pauses.
+ */
+export const openLog = (level = 'info'): Logger =>
+  pino({ level }, process.stderr.isTTY ? pino.destination(2) : process.stderr);
