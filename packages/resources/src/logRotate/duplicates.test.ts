@@ -10,7 +10,7 @@ const OTHER = '/etc/logrotate.d/app';
 const hostWith = (files: Given['files']): FakeHost =>
   new FakeHost({
     files: { '/usr/sbin/logrotate': '', '/etc/logrotate.conf': 'weekly\ninclude /etc/logrotate.d\n', ...files },
-    commands: [{ argv: ['logrotate', '…'] }],
+    commands: [{ argv: ['sh', '-c', '…'] }],
   });
 
 test.each([

@@ -2,7 +2,7 @@ import { type DiagnosticText, diagnostic } from '@rolecall/protocol/diagnostic';
 import { ResourceError } from '../contract/error.ts';
 import type { Host } from '../contract/host.ts';
 import type { Provider } from '../contract/provider.ts';
-import { JUDGE_WITH_GLOBAL } from '../generated/programs.ts';
+import { CHECK_RULES } from '../generated/programs.ts';
 import { logRotatePath } from '../host/locations.ts';
 import { type OwnFileState, ownFile, requireValidator } from '../host/own-file.ts';
 import { modeText } from '../host/paths.ts';
@@ -69,29 +69,19 @@ async function refuseDuplicates(host: Host, params: LogRotateParams): Promise<vo
   );
 }
 
-const validatedBy = (validate: readonly string[]) =>
-  ownFile<LogRotateParams>({
-    path: logRotatePath,
-    content: contentOf,
-    mode: 0o644,
-    validate,
-    needs: { path: PROGRAM, packageName: 'logrotate' },
-    problems: findProblems,
-    refuse: requireValidator(PROGRAM, 'logrotate'),
-  });
-const standalone = validatedBy(['logrotate', '-d', '{}']);
-/**
- * Global directives apply to every rule. Ubuntu sets `su root adm` there, because its /var/log is not writable by root
- * alone.
- */
-const withGlobal = validatedBy(['sh', '-c', JUDGE_WITH_GLOBAL, 'judge-with-global', MAIN_CONFIG, '{}']);
+const rules = ownFile<LogRotateParams>({
+  path: logRotatePath,
+  content: contentOf,
+  mode: 0o644,
+  validate: ['sh', '-c', CHECK_RULES, 'check-rules', MAIN_CONFIG, '{}'],
+  needs: { path: PROGRAM, packageName: 'logrotate' },
+  problems: findProblems,
+  refuse: requireValidator(PROGRAM, 'logrotate'),
+});
 
-/**
- * Manages one file in /etc/logrotate.d per set of logs. Rules that logrotate rejects on their own are checked again
- * with the global configuration.
- */
+/** Manages one file in /etc/logrotate.d per set of logs. */
 export const logRotateProvider: Provider<LogRotateParams, OwnFileState> = {
-  ...standalone,
+  ...rules,
   foresee: (host, { params }) => refuseDuplicates(host, params),
   // `foresee` already reports the duplicates of a new file.
   affects: async (host, { params, state, going, back }) =>
@@ -99,13 +89,7 @@ export const logRotateProvider: Provider<LogRotateParams, OwnFileState> = {
   async write(host, changes) {
     for (const change of changes) {
       await refuseDuplicates(host, change.params);
-      try {
-        await standalone.write(host, [change]);
-      } catch (error) {
-        const isInvalid = error instanceof ResourceError && error.code === 'invalid_content';
-        if (!isInvalid || (await host.stat(MAIN_CONFIG)) === undefined) throw error;
-        await withGlobal.write(host, [change]);
-      }
+      await rules.write(host, [change]);
     }
   },
 };
