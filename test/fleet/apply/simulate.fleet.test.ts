@@ -33,7 +33,9 @@ test('a simulation predicts the files that package scripts write, without changi
   expect(plan.packages).toEqual([{ name: 'writes', from: null, to: '1.0' }]);
   expect(plan.unknown).toEqual([
     'command:say hello was not simulated',
-    'the new content of /etc/scripted-last.conf failed validation: cat exited with 1 (the validator may need something that was not simulated)',
+    expect.stringMatching(
+      /scripted-last.conf failed validation: cat exited with 1: .*No such file.*validator may need/,
+    ),
   ]);
   await apply(fleet, SITE);
   const real = effects(before, await tree(host));

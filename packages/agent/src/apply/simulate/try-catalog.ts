@@ -15,7 +15,10 @@ type RequestedResource = SimulationRequest['resources'][number];
 /** Applies a catalog inside the copy that this process runs in, skipping resources that can't be simulated. */
 export async function tryCatalog({ resources, removed, hide, packs }: SimulationRequest): Promise<Tried> {
   const invalid: string[] = [];
-  const host = directHost(new Accounts(), (error) => invalid.push(faultOf(error, hide).message));
+  const host = directHost(new Accounts(), (error) => {
+    const { message, lastLines = [] } = faultOf(error, hide);
+    invalid.push([message, ...lastLines.slice(-2)].filter(Boolean).join(': '));
+  });
   const providerOf = await providersOf([...resources, ...removed], packs);
   const canBeTried = ({ resource }: Pick<RequestedResource, 'resource'>): boolean =>
     providerOf(resource)?.simulates === true;
