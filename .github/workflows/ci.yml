@@ -23,7 +23,7 @@ jobs:
       # Only needed to run npm. `npm ci` installs the Node that Rolecall runs on.
       - uses: actions/setup-node@v4
         with:
-          node-version: 22
+          node-version: 26
       # Some of the services under test are built from Go modules.
       - uses: actions/setup-go@v5
         with:

@@ -23,6 +23,6 @@ jobs:
       # Only needed to run npm. `npm ci` installs the Node that Rolecall runs on.
       - uses: actions/setup-node@v4
         with:
-          node-version: 22
+          node-version: 26
       - run: npm ci
       - run: npm run test:client

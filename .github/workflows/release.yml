@@ -17,7 +17,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v4
         with:
-          node-version: 24
+          node-version: 26
       - run: sudo apt-get update && sudo apt-get install -y rpm
       - run: npm ci
       # To release although long tests have not passed, set the repository variable ALLOW_UNTESTED to the tag.

@@ -22,7 +22,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v4
         with:
-          node-version: 24
+          node-version: 26
       - run: npm ci
       - name: Apply a site to the runner, and check that a second apply changes nothing
         run: npx controller apply examples/nginx/site.ts --local --yes --twice

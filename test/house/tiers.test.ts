@@ -37,3 +37,8 @@ test('the core host suites need no service that must be built', () => {
   const dependenciesOf = dependencyFinder({ files, read });
   expect(CORE_HOST_SUITES.filter((suite) => dependenciesOf(suite).has('test/artifacts/artifact.ts'))).toEqual([]);
 });
+
+test('every property test is awaited, since it would otherwise pass without its result', () => {
+  const sources = files.filter((file) => file.endsWith('.ts'));
+  expect(sources.filter((file) => /(?<!await )fc\.assert\(/.test(read(file)))).toEqual([]);
+});

@@ -3,7 +3,7 @@
 import { globSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
-import { API } from 'typescript/unstable/sync';
+import { API } from 'typescript/sync';
 import { commandLineEntries } from './command-line.ts';
 import { type Entry, formatListing } from './listing.ts';
 import { apiEntries, documentEntries, routeEntries, sdkEntries } from './typed-entries.ts';
@@ -51,7 +51,7 @@ function typedEntries(scratch: string): readonly Entry[] {
   writeFileSync(config, JSON.stringify({ extends: join(root, 'tsconfig.base.json'), compilerOptions, files }));
   const typescript = new API({ cwd: root });
   try {
-    const project = typescript.updateSnapshot({ openProjects: [config] }).getProject(config);
+    const project = typescript.createSnapshot({ openProjects: [config] }).getConfiguredProject(config);
     if (project === undefined) throw new Error(`TypeScript did not load ${config}.`);
     return [
       ...sdkEntries(project, entryPoints),

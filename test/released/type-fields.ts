@@ -1,4 +1,4 @@
-import { type Checker, SignatureKind, type Symbol as TsSymbol, type Type, TypeFlags } from 'typescript/unstable/sync';
+import { type Checker, SignatureKind, type Symbol as TsSymbol, type Type, TypeFlags } from 'typescript/sync';
 import type { Entry } from './listing.ts';
 
 export interface Walk {

@@ -1,6 +1,6 @@
 // The parts of the public interface that only the type checker knows.
-import { isObjectLiteralExpression, type Node } from 'typescript/unstable/ast';
-import { type Project, SymbolFlags, type Type } from 'typescript/unstable/sync';
+import { isObjectLiteralExpression, type Node } from 'typescript/ast';
+import { type Project, SymbolFlags, type Type } from 'typescript/sync';
 import type { Entry } from './listing.ts';
 import { fieldEntries } from './type-fields.ts';
 

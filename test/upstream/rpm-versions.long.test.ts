@@ -1,6 +1,6 @@
 import { runOrThrow } from '@rolecall/lab/command';
 import { compareRpmVersions } from '@rolecall/protocol/rpm-version';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { ensurePackages } from '../lab/requirements.ts';
 
 const COMPARE = '%{lua: for line in io.lines() do print(rpm.vercmp(line:match("(.+) (.+)")) .. " ") end}';
@@ -23,7 +23,7 @@ const pair = fc.oneof(
 
 test('10,000 generated pairs of versions compare as in rpm', async () => {
   await ensurePackages({ rpm: 'rpm' });
-  const pairs = fc.sample(pair, 10_000);
+  const pairs = await fc.sample(pair, { numRuns: 10_000 });
   const output = await runOrThrow(['rpm', '--eval', COMPARE], { input: pairs.map(([a, b]) => `${a} ${b}\n`).join('') });
   const orders = output.trim().split(' ').map(Number);
   expect(orders).toHaveLength(10_000);

@@ -16,8 +16,7 @@ import { logOf, report } from './warn.ts';
 
 /** Result of uploading a site: the hash of its bundle, or its errors. */
 export type UploadedSite =
-  | { readonly ok: true; readonly bundle: Sha256 }
-  | { readonly ok: false; readonly findings: readonly Finding[] };
+  { readonly ok: true; readonly bundle: Sha256 } | { readonly ok: false; readonly findings: readonly Finding[] };
 
 /** Default name of the site file, as created by `init`. */
 const DEFAULT_SITE_FILE = 'site.ts';

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { canonical } from './canonical.ts';
 
 /** The format from which stored hashes of catalogs and saved plans were computed. */
@@ -9,16 +9,19 @@ const reference = (value: unknown) =>
       : inner,
   );
 
-test('matches the reference format for any value', () => {
+test('matches the reference format for any value', async () => {
   const key = fc.oneof(fc.string(), fc.constantFrom('__proto__', 'constructor', 'toJSON', '10', '9'));
-  const values = fc.anything({
-    key,
-    withDate: true,
-    withNullPrototype: true,
-    withSparseArray: true,
-    withTypedArray: true,
-  });
-  fc.assert(
+  // JSON has no big integers.
+  const values = fc
+    .anything({
+      key,
+      withDate: true,
+      withNullPrototype: true,
+      withSparseArray: true,
+      withTypedArray: true,
+    })
+    .filter((value) => !/Big(Int|Uint)64Array/.test(fc.stringify(value)));
+  await fc.assert(
     fc.property(values, (value) => canonical(value) === reference(value)),
     { numRuns: 1000 },
   );

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { criticalPath, stepText } from './critical-path.ts';
 import type { StoredEvent } from './run-event.ts';
 import { RunTimeline } from './run-timeline.ts';
@@ -84,11 +84,11 @@ test.each([
   ).toEqual([line]);
 });
 
-test('the steps cover the run exactly once, for any events and clocks', () => {
+test('the steps cover the run exactly once, for any events and clocks', async () => {
   const entry = fc
     .tuple(fc.nat(50), fc.constantFrom(assigned, reported, probed, ended), fc.constantFrom('db@a', 'app@b', 'cache@a'))
     .map(([second, event, instance]): Entry => [second, event(instance)]);
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(entry), (entries) => {
       const { steps, totalMs } = pathOf([[0, graph], ...entries]);
       expect([...steps.map(({ startMs }) => startMs), totalMs]).toEqual([

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { decode } from './decode.ts';
 import { FromAgent } from './from-agent.ts';
 import { jsonDepth } from './json-depth.ts';
@@ -46,16 +46,16 @@ describe('decode', () => {
     });
   });
 
-  test('never throws on arbitrary input', () => {
-    fc.assert(
+  test('never throws on arbitrary input', async () => {
+    await fc.assert(
       fc.property(fc.oneof(fc.string(), fc.json()), (text) => {
         expect(decode(ToAgent, text).ok).toBe(false);
       }),
     );
   });
 
-  test('ignores brackets inside strings when measuring depth', () => {
-    fc.assert(
+  test('ignores brackets inside strings when measuring depth', async () => {
+    await fc.assert(
       fc.property(fc.jsonValue(), (value) => {
         const depthOf = (v: unknown): number =>
           typeof v === 'object' && v !== null ? 1 + Math.max(0, ...Object.values(v).map(depthOf)) : 0;

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { decodeOutput, encodeOutput, type OutputStream, placeOutput } from './output-frame.ts';
 
 const chunk = fc.record({
@@ -8,8 +8,8 @@ const chunk = fc.record({
   bytes: fc.uint8Array({ maxLength: 4096 }),
 });
 
-test('round-trips a chunk through a frame', () => {
-  fc.assert(
+test('round-trips a chunk through a frame', async () => {
+  await fc.assert(
     fc.property(chunk, (sent) => {
       const got = decodeOutput(encodeOutput(sent));
       expect(got).toMatchObject({ of: sent.of, stream: sent.stream, offset: sent.offset });
@@ -18,8 +18,8 @@ test('round-trips a chunk through a frame', () => {
   );
 });
 
-test('never decodes garbage into a chunk that exceeds the frame', () => {
-  fc.assert(
+test('never decodes garbage into a chunk that exceeds the frame', async () => {
+  await fc.assert(
     fc.property(fc.uint8Array({ maxLength: 64 }), (bytes) => {
       const got = decodeOutput(bytes);
       if (got !== undefined) expect(got.bytes.length).toBeLessThanOrEqual(bytes.length - 12);
@@ -27,8 +27,8 @@ test('never decodes garbage into a chunk that exceeds the frame', () => {
   );
 });
 
-test('reassembles a stream despite duplicates, reordering and gaps', () => {
-  fc.assert(
+test('reassembles a stream despite duplicates, reordering and gaps', async () => {
+  await fc.assert(
     fc.property(fc.array(fc.nat({ max: 20 }), { maxLength: 60 }), (starts) => {
       const whole = Buffer.from('abcdefghijklmnopqrstuvwxyz');
       let held = Buffer.alloc(0);

@@ -1,12 +1,12 @@
 import { createPrivateKey } from 'node:crypto';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { makeSealingKeys, openSealed, seal, sealingPublicKey } from './sealed-box.ts';
 
 const keys = makeSealingKeys();
 const privateKey = createPrivateKey(keys.privateKey);
 
-test('round-trips a value with the recipient key', () => {
-  fc.assert(
+test('round-trips a value with the recipient key', async () => {
+  await fc.assert(
     fc.property(
       fc.string({ unit: 'grapheme' }),
       (value) => openSealed(privateKey, seal(keys.publicKey, value)) === value,

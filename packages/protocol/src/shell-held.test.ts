@@ -1,8 +1,8 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { advanceShellPosition, bytesIn, NOTHING_HELD } from './shell-held.ts';
 
-test('computes the decoded length of base64', () => {
-  fc.assert(
+test('computes the decoded length of base64', async () => {
+  await fc.assert(
     fc.property(fc.uint8Array({ maxLength: 50 }), (bytes) => {
       expect(bytesIn(Buffer.from(bytes).toString('base64'))).toBe(bytes.length);
     }),

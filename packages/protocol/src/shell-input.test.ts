@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { fromBase64, toBase64 } from './base64.ts';
 import { type InputChunk, ShellInputSender } from './shell-input.ts';
 
@@ -7,8 +7,8 @@ const textOf = (chunks: readonly InputChunk[]): string =>
   new TextDecoder().decode(Uint8Array.from(chunks.flatMap(({ bytes }) => [...fromBase64(bytes)])));
 const settle = () => new Promise((resolve) => setImmediate(resolve));
 
-test('round-trips bytes through base64', () => {
-  fc.assert(
+test('round-trips bytes through base64', async () => {
+  await fc.assert(
     fc.property(fc.uint8Array({ maxLength: 20_000 }), (bytes) => {
       expect(fromBase64(toBase64(bytes))).toEqual(bytes);
       expect(toBase64(bytes)).toBe(Buffer.from(bytes).toString('base64'));

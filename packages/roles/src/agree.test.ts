@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { agreed, anyAnswered, bootstrapNode, replicasFirst } from './agree.ts';
 
 const answersOf = <T>(...values: readonly T[]) =>
@@ -18,8 +18,8 @@ describe('agreed', () => {
     expect(anyAnswered({ off: { is: 'absent', reason: 'not installed' } })).toBe(false);
   });
 
-  test('does not depend on the order of responses', () => {
-    fc.assert(
+  test('does not depend on the order of responses', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.constantFrom('a', 'b'), { minLength: 1 }), (values) => {
         expect(agreed(answersOf(...values))).toBe(agreed(answersOf(...values.toReversed())));
       }),
@@ -32,8 +32,8 @@ test('bootstrapNode picks the member whose name sorts first', () => {
   expect(bootstrapNode([host('db-2'), host('db-10'), host('db-3')]).name).toBe('db-10');
 });
 
-test('replicasFirst moves the primary to the end and keeps every host', () => {
-  fc.assert(
+test('replicasFirst moves the primary to the end and keeps every host', async () => {
+  await fc.assert(
     fc.property(fc.uniqueArray(fc.string()), fc.string(), (names, primary) => {
       const order = replicasFirst(names, primary);
       expect(order.toSorted()).toEqual(names.toSorted());

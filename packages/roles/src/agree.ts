@@ -2,8 +2,7 @@ import type { Host } from './context.ts';
 
 /** One host's result for an observation: the parsed value, or the reason that there is none. */
 export type Answered<T> =
-  | { readonly is: 'value'; readonly value: T }
-  | { readonly is: 'absent' | 'unknown'; readonly reason: string };
+  { readonly is: 'value'; readonly value: T } | { readonly is: 'absent' | 'unknown'; readonly reason: string };
 
 /** Results of one observation, by host name. */
 export type Answers<T> = { readonly [host: string]: Answered<T> };

@@ -1,5 +1,5 @@
 import type { SecretName } from '@rolecall/protocol';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { RoleError } from './error.ts';
 import { refTo } from './later.ts';
 import { plain, revive } from './plain.ts';
@@ -8,12 +8,12 @@ import { Secret } from './secret.ts';
 const secret = new Secret('redis/password' as SecretName);
 
 describe('plain data', () => {
-  test('round-trips values, including secrets', () => {
+  test('round-trips values, including secrets', async () => {
     const leaf = fc.oneof(fc.string(), fc.integer(), fc.boolean(), fc.constant(null), fc.constant(secret));
     const { value } = fc.letrec((tie) => ({
       value: fc.oneof({ maxDepth: 4 }, leaf, fc.array(tie('value')), fc.dictionary(fc.string(), tie('value'))),
     }));
-    fc.assert(
+    await fc.assert(
       fc.property(value, (given) => {
         const sent = JSON.stringify(plain(given));
         expect(JSON.stringify(plain(revive(JSON.parse(sent))))).toBe(sent);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { bytes, bytesOf, duration, spanText } from './size.ts';
 
 describe('sizes and durations', () => {
@@ -20,9 +20,9 @@ describe('sizes and durations', () => {
     expect(duration.parse(text)).toBe(expected);
   });
 
-  test('spanText round-trips and uses whole numbers', () => {
+  test('spanText round-trips and uses whole numbers', async () => {
     expect([spanText(15_000), spanText(1_500)]).toEqual(['15s', '1500ms']);
-    fc.assert(
+    await fc.assert(
       fc.property(fc.nat(1e9), (ms) => {
         expect(duration.parse(spanText(ms))).toBe(ms);
       }),
@@ -42,8 +42,8 @@ describe('sizes and durations', () => {
     expect(bytes.prefault('1KiB').parse(undefined)).toBe(1024);
   });
 
-  test('parses sizes the same way for needs and parameters', () => {
-    fc.assert(
+  test('parses sizes the same way for needs and parameters', async () => {
+    await fc.assert(
       fc.property(fc.nat(1e6), fc.constantFrom('KiB', 'MB', 'GiB'), (amount, unit) => {
         expect(bytes.parse(`${amount}${unit}`)).toBe(bytesOf(`${amount}${unit}` as '1MB'));
       }),

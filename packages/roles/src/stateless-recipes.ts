@@ -13,10 +13,10 @@ interface Service<Params> {
   readonly tell: string;
 }
 
-interface About<Params> {
+type About<Params> = {
   readonly recipes: Pick<Recipes<Params, object>, 'move' | 'replace' | 'decommission'>;
   readonly cannot: Cannot;
-}
+};
 
 /**
  * Returns recipes for a stateless service with long-lived connections, such as a call relay. The new member is brought

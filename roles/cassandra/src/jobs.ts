@@ -46,9 +46,7 @@ const passwordChecks = ({ authenticator }: Params, peers: readonly Host[]): read
 
 /** Sites refer to jobs by name, as in `after: [ring.jobs.replication]`, so the names are part of the role's type. */
 type JobName =
-  | 'replication'
-  | 'lower-replication'
-  | `${'before-replication' | 'repair-and-cleanup' | 'password'}-${number}`;
+  'replication' | 'lower-replication' | `${'before-replication' | 'repair-and-cleanup' | 'password'}-${number}`;
 
 /** Returns the jobs that set keyspace replication. Members repair and clean up before and after, one at a time. */
 export function jobs({

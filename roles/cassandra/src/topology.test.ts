@@ -1,5 +1,5 @@
 import { type Answers, type ClusterRecord, Secret } from '@rolecall/roles';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { ForeignInstall, Origin, RingMember } from './answers.ts';
 import { type Params, params as schema } from './params.ts';
 import { type Decision, decide, isClusterHealthy, isUp, joinMode, type Observed, order } from './topology.ts';
@@ -154,9 +154,9 @@ describe('bootstrap and membership', () => {
     );
   });
 
-  test('never bootstraps a second cluster if one may exist', () => {
+  test('never bootstraps a second cluster if one may exist', async () => {
     const records = fc.constantFrom(null, formed, { founder: 'db-2', formed: false });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.subarray(names), fc.subarray(names), records, (answering, withData, record) => {
         const { founder } = decided(live(answering, all, withData), record);
         if (answering.length > 0 || withData.length > 0 || record?.formed === true) expect(founder).toBeNull();

@@ -1,5 +1,5 @@
 import type { Answers, ClusterRecord } from '@rolecall/roles';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Cluster, Node, Origin } from './answers.ts';
 import { order } from './order.ts';
 import { type Decision, decide, expectedNodeCount, type Observed } from './topology.ts';
@@ -179,9 +179,9 @@ describe('bootstrap, master and membership', () => {
     expect(alone).toEqual({ founder: null, master: null, nodes: [] });
   });
 
-  test('never bootstraps if there is any sign of an existing cluster', () => {
+  test('never bootstraps if there is any sign of an existing cluster', async () => {
     const hostSubset = fc.subarray(names);
-    fc.assert(
+    await fc.assert(
       fc.property(hostSubset, hostSubset, fc.boolean(), fc.boolean(), (answering, formerMembers, known, sees) => {
         const record = known ? formed : null;
         fc.pre(known || answering.length + formerMembers.length > 0);
@@ -211,13 +211,13 @@ describe('rollout order', () => {
     expect(order({ decided, instances: names })).toEqual(expectedOrder);
   });
 
-  test('keeps every instance', () => {
+  test('keeps every instance', async () => {
     const decisions = fc.record({
       founder: fc.constantFrom(null, ...names),
       master: fc.constantFrom(null, ...names),
       nodes: fc.subarray(names),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(decisions, fc.subarray(names), (decided, instances) => {
         expect(order({ decided, instances }).toSorted()).toEqual(instances.toSorted());
       }),

@@ -1,5 +1,5 @@
 import type { Answers, ClusterRecord } from '@rolecall/roles';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Member, Origin, Status } from './answers.ts';
 import type { Found } from './take-over.ts';
 import { checkEtcdHealth, type Decision, decide, MAX_REVISION_LAG, type Observed, order } from './topology.ts';
@@ -190,8 +190,8 @@ describe('bootstrap, leader and membership', () => {
     expect(decide({ peers, record: formed, answers, wanted: { ...wanted, version } }).members).toEqual(names);
   });
 
-  test('always fails without a majority', () => {
-    fc.assert(
+  test('always fails without a majority', async () => {
+    await fc.assert(
       fc.property(fc.subarray(names), (answering) => {
         const deciding = () => decide({ peers, record: formed, answers: live(answering), wanted });
         if (answering.length >= 2) expect(deciding().founder).toBeNull();
@@ -225,13 +225,13 @@ describe('rollout order', () => {
     expect(order({ decided, instances: names })).toEqual(expected);
   });
 
-  test('keeps every instance', () => {
+  test('keeps every instance', async () => {
     const decisions = fc.record({
       founder: fc.constantFrom(null, ...names),
       leader: fc.constantFrom(null, ...names),
       members: fc.subarray(names),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(decisions, fc.subarray(names), (decided, instances) => {
         expect(order({ decided, instances }).toSorted()).toEqual(instances.toSorted());
       }),

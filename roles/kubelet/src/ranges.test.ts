@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { overlap, RANGE, refuseTaken } from './ranges.ts';
 
 test('ranges overlap if one contains the other', () => {
@@ -8,8 +8,8 @@ test('ranges overlap if one contains the other', () => {
   expect(overlap('0.0.0.0/0', '10.0.0.1')).toBe(true);
 });
 
-test('a range overlaps its own address, and overlap is symmetric', () => {
-  fc.assert(
+test('a range overlaps its own address, and overlap is symmetric', async () => {
+  await fc.assert(
     fc.property(fc.ipV4(), fc.integer({ min: 0, max: 32 }), fc.ipV4(), (address, length, other) => {
       const range = `${address}/${length}`;
       expect(range).toMatch(RANGE);

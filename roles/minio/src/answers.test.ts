@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import {
   areHealed,
   bucketIs,
@@ -22,14 +22,14 @@ const result = (stdout: string | object, exitCode = 0, stderr = '') => ({
 });
 const file = (content: string) => ({ size: content.length, mode: 0o644, content });
 
-test('pools round-trip through the configuration file', () => {
+test('pools round-trip through the configuration file', async () => {
   const name = fc.stringMatching(/^[a-z][a-z0-9-]{0,20}$/);
   const pool = fc.record({
     hosts: fc.uniqueArray(name, { minLength: 1, maxLength: 5 }),
     drives: fc.uniqueArray(fc.stringMatching(/^\/[a-z0-9/]{1,20}[a-z]$/), { minLength: 1, maxLength: 4 }),
     setSize: fc.integer({ min: 1, max: 16 }),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(pool, { minLength: 1, maxLength: 3 }), fc.integer({ min: 1, max: 65_535 }), (pools, port) => {
       const alone = pools.length === 1 && pools[0]?.hosts.length === 1;
       expect(readPools(file(poolsText(pools, { port, tls: true } as Params)))).toEqual(

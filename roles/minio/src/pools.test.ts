@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { type Params, params } from './params.ts';
 import { endpointsOf, howToGrow, parityOf, poolsOf, toleratesTwoHosts } from './pools.ts';
 
@@ -54,9 +54,9 @@ describe('pools', () => {
     expect(pool && endpointsOf({ ...pool, hosts: ['m-1'] }, { port: 9000, tls: true }, true)).toEqual(pool?.drives);
   });
 
-  test('use complete sets of at most 16 drives, with equally many from each host', () => {
+  test('use complete sets of at most 16 drives, with equally many from each host', async () => {
     const drivesOf = (count: number) => Array.from({ length: count }, (_, index) => `/d/${index}`);
-    fc.assert(
+    await fc.assert(
       fc.property(fc.integer({ min: 1, max: 32 }), fc.integer({ min: 1, max: 16 }), (hosts, drives) => {
         const names = Array.from({ length: hosts }, (_, index) => `h${String(index).padStart(2, '0')}`);
         const [pool] = poolsOf(given({ drives: drivesOf(drives) }), peers(...names));
@@ -123,8 +123,8 @@ describe('parity', () => {
     expect(() => parityFor(hosts, drives, more)).toThrow(message);
   });
 
-  test('keeps a write quorum after the loss of any one host', () => {
-    fc.assert(
+  test('keeps a write quorum after the loss of any one host', async () => {
+    await fc.assert(
       fc.property(
         fc.integer({ min: 2, max: 8 }),
         fc.integer({ min: 1, max: 8 }),

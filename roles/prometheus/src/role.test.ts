@@ -1,6 +1,6 @@
 import { defineRole, defineSite, z } from '@rolecall/roles';
 import { evaluate } from '@rolecall/roles/testing';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { prometheus } from './role.ts';
 import { targetsByJob } from './targets.ts';
 
@@ -181,13 +181,13 @@ describe('prometheus role', () => {
     expect(() => call({ call: 'params', use: 'prometheus', params: invalid })).toThrow(/scrape\.0\.0\.metrics\.port/);
   });
 
-  test('sorts and deduplicates targets', () => {
+  test('sorts and deduplicates targets', async () => {
     const any = fc.array(
       fc.record({
         metrics: fc.record({ job: fc.constantFrom('a', 'b'), address: fc.ipV4(), port: fc.constantFrom(1, 2) }),
       }),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(any, (targets) => {
         const places = [...targetsByJob([targets, targets])];
         expect([...targetsByJob([targets.toReversed()])]).toEqual(places);

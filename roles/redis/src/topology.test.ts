@@ -1,5 +1,5 @@
 import type { ClusterRecord } from '@rolecall/roles';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { parseSentinelMasters, primaryAddress, readServer, readState, replyFromCli, type Server } from './answers.ts';
 import type { Observed } from './observed.ts';
 import { checkRedisHealth, type Decision, decide, MAX_LAG_BYTES, order, replicationSource } from './topology.ts';
@@ -117,9 +117,9 @@ describe('the primary', () => {
     ).toEqual(recorded('10.0.0.1'));
   });
 
-  test('is never chosen with only a minority of the sentinels', () => {
+  test('is never chosen with only a minority of the sentinels', async () => {
     const availability = fc.tuple(...names.map(() => fc.boolean()));
-    fc.assert(
+    await fc.assert(
       fc.property(availability, (there) => {
         const answers = view(there.map((is) => (is ? '10.0.0.1' : null)));
         const deciding = () => decide({ answers, peers, record: formed, wanted });
@@ -186,7 +186,7 @@ describe('rollout order', () => {
     expect(order({ peers, record, decided, instances: names })).toEqual(['db-2', 'db-1', 'db-3']);
   });
 
-  test('keeps every instance', () => {
+  test('keeps every instance', async () => {
     const any = fc.record({
       instances: fc.subarray(names),
       record: fc.constantFrom(null, founding, formed),
@@ -195,7 +195,7 @@ describe('rollout order', () => {
         live: fc.boolean(),
       }),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(any, ({ instances, record, decided }) => {
         expect(order({ peers, record, decided, instances }).toSorted()).toEqual(instances.toSorted());
       }),

@@ -8,7 +8,7 @@ import { requireProgram, runClient } from './program.ts';
 
 /** Builds Go programs reproducibly, without embedding local paths. */
 export async function makeGo(recipe: GoRecipe, { work, made }: Place): Promise<void> {
-  await requireProgram('go', 'Go 1.26 or newer');
+  await requireProgram('go', 'Go 1.27 or newer');
   if (recipe.cgo) await requireProgram('gcc', 'gcc and libc6-dev');
   for (const name of ['go.mod', 'go.sum']) copyFileSync(join(SOURCES, recipe.folder, name), join(work, name));
   const tree = join(work, 'tree');

@@ -59,7 +59,7 @@ async function build(image: BuiltImage, program: string, work: string): Promise<
     const flags = ['-O2', '-static', '-s', '-Wl,--build-id=none'];
     return runClient(['gcc', ...flags, '-o', program, join(SOURCES, folder, source)]);
   }
-  await requireProgram('go', 'Go 1.26 or newer');
+  await requireProgram('go', 'Go 1.27 or newer');
   for (const name of ['go.mod', 'go.sum']) copyFileSync(join(SOURCES, folder, name), join(work, name));
   return runClient(goBuild(work, program, source, image), { CGO_ENABLED: '0', GOFLAGS: '' });
 }

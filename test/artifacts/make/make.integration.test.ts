@@ -1,7 +1,7 @@
 import { mkdirSync, mkdtempSync, rmSync, utimesSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { checksum } from '../cache.ts';
 import { goBuild } from './go.ts';
 import { projectWith } from './maven.ts';
@@ -14,12 +14,12 @@ const pins = fc
   .map((all) => new Map(Object.entries(all)));
 
 describe('pinned checksums', () => {
-  test('round-trip through writePins and readPins', () => {
-    fc.assert(fc.property(pins, (all) => expect([...readPins(writePins(all))].sort()).toEqual([...all].sort())));
+  test('round-trip through writePins and readPins', async () => {
+    await fc.assert(fc.property(pins, (all) => expect([...readPins(writePins(all))].sort()).toEqual([...all].sort())));
   });
 
-  test('report extra, missing and changed files, and nothing for identical lists', () => {
-    fc.assert(
+  test('report extra, missing and changed files, and nothing for identical lists', async () => {
+    await fc.assert(
       fc.property(pins, sum, (all, other) => {
         expect(differences(all, all)).toEqual([]);
         const more = new Map([...all, ['more.jar.new', other]]);

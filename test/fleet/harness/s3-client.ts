@@ -102,7 +102,7 @@ function clientOf(
     },
     count: async (prefix) => {
       let found = 0;
-      for (let token = ''; ; ) {
+      for (let token = ''; ;) {
         const continued = token === '' ? '' : `continuation-token=${encodeURIComponent(token)}&`;
         const page = bodyOf(await call('GET', '', `${continued}list-type=2&prefix=${encodeURIComponent(prefix)}`));
         found += Number(/<KeyCount>(\d+)</.exec(page)?.[1] ?? 0);

@@ -78,7 +78,7 @@ function message(type: number, attributes: readonly Attribute[], key?: Buffer): 
 
 function attributesOf(reply: Buffer): ReadonlyMap<number, Buffer> {
   const found = new Map<number, Buffer>();
-  for (let at = HEADER; at < reply.length; ) {
+  for (let at = HEADER; at < reply.length;) {
     const length = reply.readUInt16BE(at + 2);
     found.set(reply.readUInt16BE(at), reply.subarray(at + 4, at + 4 + length));
     at += 4 + length + (-length & 3);

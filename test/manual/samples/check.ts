@@ -3,7 +3,7 @@ import { dirname, join } from 'node:path';
 import { Compiler } from '../../../packages/compiler/src/types/compiler.ts';
 import { editorConfigFor } from '../../../packages/compiler/src/types/config.ts';
 import { type Diagnostic, findingOf } from '../../../packages/compiler/src/types/finding.ts';
-import type { Snapshot } from '../../../packages/compiler/src/types/project.ts';
+import { Project } from '../../../packages/compiler/src/types/project.ts';
 import { ROOT } from '../../runner/files.ts';
 import { completeSample } from './complete.ts';
 import type { Sample } from './extract.ts';
@@ -47,11 +47,9 @@ async function checkFiles(directory: string, files: readonly string[]): Promise<
   const compilerOptions = { verbatimModuleSyntax: false };
   writeFileSync(config, JSON.stringify({ extends: './site.json', compilerOptions, files }));
   using compiler = new Compiler(directory);
-  const { snapshot, projects } = await compiler.ask<Snapshot>('updateSnapshot', { openProjects: [config] });
-  const requests = files.flatMap((file) =>
-    ['getSyntacticDiagnostics', 'getSemanticDiagnostics'].map((method) =>
-      compiler.ask<readonly Diagnostic[] | null>(method, { snapshot, project: projects[0]?.id, file }),
-    ),
+  const project = await Project.open(compiler, config);
+  const requests = ['getSyntacticDiagnostics', 'getSemanticDiagnostics'].map((method) =>
+    project.ask<readonly Diagnostic[] | null>(method, { files }),
   );
   return (await Promise.all(requests))
     .flatMap((diagnostics) => diagnostics ?? [])

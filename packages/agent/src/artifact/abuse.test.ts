@@ -13,7 +13,7 @@ import {
 import { open } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { codeOf } from '../error.ts';
 import { type Member, tarOf, zipOf } from '../testing/archives.ts';
 import { openArchive } from './open-archive.ts';
@@ -117,7 +117,7 @@ test.each([
   async (format, make) => {
     const outcomes = { taken: 0, refused: 0 };
     await fc.assert(
-      fc.asyncProperty(fc.array(member, { minLength: 1, maxLength: 6 }), async (members) => {
+      fc.property(fc.array(member, { minLength: 1, maxLength: 6 }), async (members) => {
         outcomes[await unpack(format, make(members))] += 1;
         expectHarmless();
       }),
@@ -141,7 +141,7 @@ test('a corrupt archive never causes damage or hangs', async () => {
   ]);
   const flips = fc.array(fc.tuple(fc.nat(4_000), fc.nat(255)), { minLength: 1, maxLength: 8 });
   await fc.assert(
-    fc.asyncProperty(flips, fc.boolean(), async (changes, isZip) => {
+    fc.property(flips, fc.boolean(), async (changes, isZip) => {
       const bytes = Buffer.from(isZip ? intactZip : intactTar);
       for (const [at, value] of changes) bytes[at % bytes.length] = value;
       await unpack(isZip ? 'zip' : 'tar', bytes);

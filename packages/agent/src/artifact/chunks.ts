@@ -8,7 +8,7 @@ const CHUNK_BYTES = 256 * 1024;
 
 /** Yields a range of a file in chunks. Stops early at the end of the file. */
 export async function* fileChunks(file: FileHandle, from: number, length: number): AsyncGenerator<Uint8Array> {
-  for (let at = from; at < from + length; ) {
+  for (let at = from; at < from + length;) {
     const { bytesRead, buffer } = await file.read(Buffer.allocUnsafe(Math.min(CHUNK_BYTES, from + length - at)), {
       position: at,
     });

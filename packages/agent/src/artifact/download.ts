@@ -114,7 +114,7 @@ async function append(file: FileHandle, progress: Progress, chunk: Buffer, reque
       hint: 'If the artifact really is this large, raise its `maxBytes`.',
     });
   }
-  for (let written = 0; written < chunk.length; ) {
+  for (let written = 0; written < chunk.length;) {
     const { bytesWritten } = await file.write(chunk, written, chunk.length - written, progress.size + written);
     written += bytesWritten;
   }

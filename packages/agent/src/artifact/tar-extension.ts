@@ -11,7 +11,7 @@ const FIELDS = { path: 'name', linkpath: 'target' } as const;
 /** Parses POSIX.1-2001 records: `LENGTH KEY=VALUE\n`, where the length covers the whole record. */
 export function paxOf(content: Buffer): PaxExtension {
   let extension: PaxExtension = {};
-  for (let at = 0; at < content.length; ) {
+  for (let at = 0; at < content.length;) {
     const space = content.indexOf(0x20, at);
     const length = space === -1 ? Number.NaN : Number(content.subarray(at, space).toString('latin1'));
     const end = at + length;

@@ -39,7 +39,7 @@ export async function directoryOf(file: FileHandle): Promise<readonly ZipMember[
   const { bytesRead } = await file.read(bytes, 0, size, offset);
   if (bytesRead < size) throw archiveError('the central directory is truncated');
   const members: ZipMember[] = [];
-  for (let at = 0; members.length < count; ) {
+  for (let at = 0; members.length < count;) {
     if (at + CENTRAL.length > size || bytes.readUInt32LE(at) !== CENTRAL.signature)
       throw archiveError('the central directory is corrupt');
     const end =

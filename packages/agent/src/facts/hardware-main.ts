@@ -1,8 +1,10 @@
 import { setPriority } from 'node:os';
 import type { Facts } from '@rolecall/protocol';
-import { diskLayout } from 'systeminformation/lib/filesystem.js';
-import { graphics } from 'systeminformation/lib/graphics.js';
-import { bios, chassis, system } from 'systeminformation/lib/system.js';
+import { bios } from 'systeminformation/linux/bios';
+import { chassis } from 'systeminformation/linux/chassis';
+import { diskLayout } from 'systeminformation/linux/disk-layout';
+import { gpu } from 'systeminformation/linux/gpu';
+import { system } from 'systeminformation/linux/system';
 import { readMemoryModules } from './memory-modules.ts';
 
 /**
@@ -37,9 +39,7 @@ async function gatherHardware(): Promise<Facts['hardware']> {
       name: normalize(name),
       size: size ?? 0,
     })),
-    graphics: (await graphics()).controllers
-      .slice(0, 64)
-      .map(({ vendor, model }) => `${normalize(vendor)} ${normalize(model)}`.trim()),
+    graphics: (await gpu()).slice(0, 64).map(({ vendor, model }) => `${normalize(vendor)} ${normalize(model)}`.trim()),
   };
 }
 

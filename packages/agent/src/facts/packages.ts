@@ -36,7 +36,7 @@ export const readPackages = (source: FactSource): Facts['packages'] => ({
 /** Decodes only the needed fields of each paragraph, because the file contains megabytes of descriptions. */
 function parseStatus(status: Buffer): PackageList {
   const packages: Record<string, string> = {};
-  for (let from = 0; from < status.length; ) {
+  for (let from = 0; from < status.length;) {
     const end = status.indexOf('\n\n', from);
     const paragraph = status.subarray(from, end === -1 ? status.length : end + 1);
     from = end === -1 ? status.length : end + 2;

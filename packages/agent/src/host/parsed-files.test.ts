@@ -1,7 +1,7 @@
 import { mkdtempSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { ParsedFiles } from './parsed-files.ts';
 
 const text = (bytes: Uint8Array): string => Buffer.from(bytes).toString('utf8');
@@ -31,9 +31,9 @@ test('returns undefined for a missing file, and notices when it appears', () => 
   expect(files.get(path, text)).toBeUndefined();
 });
 
-test('always returns the latest content, however recently it was written', () => {
+test('always returns the latest content, however recently it was written', async () => {
   const history = fc.array(fc.record({ whole: fc.boolean(), content: fc.constantFrom('aa', 'bb', 'c', '') }));
-  fc.assert(
+  await fc.assert(
     fc.property(history, (changes) => {
       const files = new ParsedFiles();
       const path = join(directory, 'f');

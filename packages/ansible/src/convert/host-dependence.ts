@@ -74,7 +74,7 @@ export function hostDependence(root: TaskNode, variables: readonly (readonly Dic
     isInclude(node) && inPlay.has(node) && loopKeyword(node.entry) !== undefined
       ? [String(controlOf(node.entry).loop_var ?? 'item')]
       : [...setBy(node), ...flow.mayAlsoSet(node)];
-  for (let size = 0; size !== differing.size; ) {
+  for (let size = 0; size !== differing.size;) {
     size = differing.size;
     for (const node of flow.nodes) {
       const names = namesSetBy(node).filter((name) => !differing.has(name));

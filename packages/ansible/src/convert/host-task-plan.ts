@@ -250,7 +250,7 @@ export class HostTaskPlan {
   }
 
   #spread(related: readonly (readonly TaskNode[])[]): void {
-    for (let size = -1; size !== this.#reasons.size + this.recorded.size; ) {
+    for (let size = -1; size !== this.#reasons.size + this.recorded.size;) {
       size = this.#reasons.size + this.recorded.size;
       for (const node of this.flow.nodes) {
         const { entry, task } = node;

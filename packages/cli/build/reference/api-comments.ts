@@ -92,7 +92,8 @@ function* fieldComments(node: Node | null | undefined, path: string): Generator<
   for (const { name, property, value } of propertiesOf(node))
     yield* [...commentOn(property, `${path}/${name}`), ...fieldComments(value, `${path}/${name}`)];
   if (node?.type !== 'CallExpression') return;
-  if (node.callee.type === 'MemberExpression') yield* fieldComments(node.callee.object, path);
+  if (node.callee.type === 'MemberExpression' && node.callee.object.type !== 'Super')
+    yield* fieldComments(node.callee.object, path);
   for (const argument of node.arguments) yield* fieldComments(argument, path);
   const [discriminator, members] = node.arguments;
   if (discriminator?.type !== 'StringLiteral' || members?.type !== 'ArrayExpression') return;

@@ -92,7 +92,7 @@ async function urisFor(
   const installed = await runOnHost(client, like, INSTALLED_SOURCES_COMMAND);
   // The dependencies of a sibling can have siblings too.
   const addSiblings = async (): Promise<void> => {
-    for (let count = 0; count < found.size; ) {
+    for (let count = 0; count < found.size;) {
       count = found.size;
       const siblings = installedSiblings(await stanzas(), installed).filter((name) => !skipped.has(name));
       for (const chunk of chunksOf(siblings)) await addAvailable(chunk);

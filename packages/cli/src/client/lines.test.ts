@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { linesOf } from './lines.ts';
 
 async function* chunks(text: string, cuts: readonly number[]): AsyncIterable<Uint8Array> {
@@ -13,7 +13,7 @@ async function* chunks(text: string, cuts: readonly number[]): AsyncIterable<Uin
 
 test('reassembles lines however the bytes are split, even inside a character', async () => {
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       fc.array(fc.string({ unit: 'grapheme', minLength: 1 }).map((line) => line.replaceAll('\n', ' '))),
       fc.array(fc.nat()),
       async (lines, cuts) => {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { dataIn, unitText } from './unit.ts';
 
 const program = ['/opt/node', '/opt/controller.js'];
@@ -18,8 +18,8 @@ test('runs as the owner of a custom data directory, with write access only to it
   expect(text).not.toContain('StateDirectory=');
 });
 
-test('round-trips any data directory path', () => {
-  fc.assert(
+test('round-trips any data directory path', async () => {
+  await fc.assert(
     fc.property(fc.string({ minLength: 1 }), (name) => {
       fc.pre(!/[\n\r\u2028\u2029]/.test(name));
       expect(dataIn(unitText({ program, data: `/srv/${name}` }))).toBe(`/srv/${name}`);

@@ -3,7 +3,7 @@ import type { RunEvent } from '@rolecall/protocol';
 import { foldNames } from '@rolecall/protocol/fold-names';
 import { withoutOwnNames } from '@rolecall/protocol/own-names';
 import { emptyRun, follow, type RunView } from '@rolecall/protocol/run-view';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { doneText } from './done-text.ts';
 import { lineView } from './live.ts';
 import { planSections } from './plan-text.ts';
@@ -54,7 +54,7 @@ describe('host name folding', () => {
     expect(foldNames(names)).toBe(folded);
   });
 
-  test('folded names expand back to the original set', () => {
+  test('folded names expand back to the original set', async () => {
     const unfold = (text: string): readonly string[] => {
       const [, before = '', list, after = ''] = /^([^[]*)\[([^\]]*)\](.*)$/.exec(text) ?? [];
       if (list === undefined) return [text];
@@ -66,7 +66,7 @@ describe('host name folding', () => {
       });
     };
     const name = fc.stringMatching(/^[ab]-?[0-9]{1,2}(-[0-2]x?)?$/);
-    fc.assert(
+    await fc.assert(
       fc.property(fc.uniqueArray(name, { minLength: 1 }), (names) => {
         const pieces = foldNames(names, Number.POSITIVE_INFINITY).match(/(\[[^\]]*\]|[^,[])+/g) ?? [];
         expect(pieces.flatMap(unfold).toSorted()).toEqual(names.toSorted());

@@ -1,7 +1,7 @@
 import type { Fault, InstanceId, RunEvent, StoredEvent } from '@rolecall/protocol';
 import { emptyRun, follow, type RunView } from '@rolecall/protocol/run-view';
 import { since } from '@rolecall/protocol/since';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { exitCodeOf } from '../exit.ts';
 import { describeFault } from '../print-error.ts';
 import { describeDifference } from './difference.ts';
@@ -200,8 +200,8 @@ describe('run output', () => {
     expect(describeDifference(difference, plain, true)).toEqual(['content:', '@@ -1 +1 @@', '-a', '+b']);
   });
 
-  test('escapes control characters in text from hosts', () => {
-    fc.assert(
+  test('escapes control characters in text from hosts', async () => {
+    await fc.assert(
       fc.property(fc.string({ unit: 'binary' }), (text) => {
         expect(printable(text)).not.toMatch(/[^\P{Cc}\t\n]/u);
       }),

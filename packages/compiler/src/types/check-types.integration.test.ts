@@ -59,7 +59,7 @@ describe('type-checking a site without package.json or node_modules', () => {
     using ask = jest.spyOn(Compiler.prototype, 'ask');
     expect(await checkTypes(path)).toEqual([]);
     return ask.mock.calls.flatMap(([method, params]) =>
-      method === 'getSemanticDiagnostics' ? (params as { file: string }).file : [],
+      method === 'getSemanticDiagnostics' ? (params as { files: string[] }).files : [],
     );
   }
 

@@ -28,7 +28,7 @@ export async function findErrors(config: string, site: string, from: string): Pr
   const project = await Project.open(compiler, config);
   const files = await project.ask<readonly string[]>('getSourceFileNames');
   const ask = async (method: string, file?: string): Promise<readonly Diagnostic[]> =>
-    (await project.ask<readonly Diagnostic[] | null>(method, { file })) ?? [];
+    (await project.ask<readonly Diagnostic[] | null>(method, { files: file && [file] })) ?? [];
   const packages = packageFolders();
   const trusted = packages.filter((folder) => !realpathSync(site).startsWith(`${folder}/`));
   const modules = files.filter((file) => !/\.(d\.[cm]?ts|json)$/.test(file)).filter(isOutside(trusted));

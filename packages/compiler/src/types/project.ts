@@ -2,9 +2,9 @@ import { readFileSync } from 'node:fs';
 import type { Compiler } from './compiler.ts';
 import { decodeSyntax, type SyntaxNode } from './syntax.ts';
 
-export interface Snapshot {
+interface Snapshot {
   readonly snapshot: number;
-  readonly projects: readonly { readonly id: string }[];
+  readonly projects: readonly { readonly handle: number }[];
 }
 
 type Type = { readonly id: number } | null;
@@ -28,11 +28,11 @@ export class Project {
 
   constructor(compiler: Compiler, { snapshot, projects }: Snapshot) {
     this.#compiler = compiler;
-    this.#scope = { snapshot, project: projects[0]?.id };
+    this.#scope = { snapshot, project: projects[0]?.handle };
   }
 
   static async open(compiler: Compiler, config: string): Promise<Project> {
-    return new Project(compiler, await compiler.ask<Snapshot>('updateSnapshot', { openProjects: [config] }));
+    return new Project(compiler, await compiler.ask<Snapshot>('createSnapshot', { openProjects: [config] }));
   }
 
   ask<Result>(method: string, params: object = {}): Promise<Result> {
@@ -43,7 +43,7 @@ export class Project {
     const nodes =
       this.#syntax.get(file) ??
       this.ask<{ readonly data: string } | null>('getSourceFile', { file }).then((found) =>
-        found ? decodeSyntax(Buffer.from(found.data, 'base64'), file, readSource(file)) : [],
+        found ? decodeSyntax(Buffer.from(found.data, 'base64'), readSource(file)) : [],
       );
     this.#syntax.set(file, nodes);
     return nodes;
@@ -68,7 +68,7 @@ export class Project {
 
   async #expected(node: SyntaxNode | undefined): Promise<Type> {
     const type = node ? await this.ask<Type>('getContextualType', { location: node.id }) : null;
-    return type && this.ask<Type>('getNonNullableType', { type: type.id });
+    return type && this.ask<Type>('getNonNullableType', { objectId: type.id });
   }
 
   async #print(type: Type): Promise<string> {

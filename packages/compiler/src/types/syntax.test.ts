@@ -1,4 +1,4 @@
-import { SyntaxKind } from 'typescript/unstable/ast';
+import { SyntaxKind } from 'typescript/ast';
 import { SYNTAX } from './syntax.ts';
 
 test('the node kinds match the installed compiler', () => {

@@ -33,14 +33,16 @@ export interface SyntaxNode {
 
 // The layout is defined in typescript/dist/api/node/protocol.js.
 const HEADER_OFFSET_NODES = 40;
+const HEADER_OFFSET_SOURCE_FILE_ID = 44;
 const NODE_BYTES = 28;
 const FIELD = { kind: 0, pos: 4, end: 8, parent: 16 } as const;
 const NODE_LIST = 0xffffffff;
 const TRIVIA = /(?:\s+|\/\/.*|\/\*[\s\S]*?\*\/)*/y;
 
 /** Decodes the compiler's response to `getSourceFile`. Parents come before their children. */
-export function decodeSyntax(encoded: Buffer, path: string, source: string): readonly SyntaxNode[] {
+export function decodeSyntax(encoded: Buffer, source: string): readonly SyntaxNode[] {
   const table = encoded.subarray(encoded.readUInt32LE(HEADER_OFFSET_NODES));
+  const file = encoded.readBigUInt64LE(HEADER_OFFSET_SOURCE_FILE_ID);
   const byIndex: (SyntaxNode | undefined)[] = [undefined];
   const nodes: SyntaxNode[] = [];
   for (let index = 1; index < table.length / NODE_BYTES; index++) {
@@ -53,7 +55,7 @@ export function decodeSyntax(encoded: Buffer, path: string, source: string): rea
     TRIVIA.lastIndex = read(FIELD.pos);
     const start = read(FIELD.pos) + (TRIVIA.exec(source)?.[0].length ?? 0);
     const text = source.slice(start, read(FIELD.end));
-    const node = { id: `${index}.${kind}.${path}`, kind, start, text, parent, children: [] };
+    const node = { id: `${index}.#${file}`, kind, start, text, parent, children: [] };
     if (kind !== SYNTAX.JSDoc) parent?.children.push(node);
     byIndex.push(node);
     nodes.push(node);

@@ -1,5 +1,5 @@
 import { execFileSync, spawnSync } from 'node:child_process';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { matchPackage } from './advisory-match.ts';
 
 beforeAll(() => {
@@ -16,7 +16,7 @@ const IS_OLDER: Readonly<Record<string, (a: string, b: string) => boolean>> = {
   'rocky:9': (a, b) => execFileSync('rpm', ['--eval', `%[v"${a}" < v"${b}"]`], { encoding: 'utf8' }) === '1\n',
 };
 
-test.each(Object.entries(IS_OLDER))('matching on %s agrees with its package manager', (release, isOlder) => {
+test.each(Object.entries(IS_OLDER))('matching on %s agrees with its package manager', async (release, isOlder) => {
   const agrees = fc.property(version, version, version, (installed, introduced, fixed) => {
     fc.pre(isOlder(introduced, fixed));
     const match = matchPackage(release, { name: 'x', binaries: [], versions: [installed] }, [
@@ -24,5 +24,5 @@ test.each(Object.entries(IS_OLDER))('matching on %s agrees with its package mana
     ]);
     expect(match?.fixed).toBe(!isOlder(installed, introduced) && isOlder(installed, fixed) ? fixed : undefined);
   });
-  fc.assert(agrees, { numRuns: 200 });
+  await fc.assert(agrees, { numRuns: 200 });
 });

@@ -1,6 +1,6 @@
 import { matchesGlob } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { checkLists } from './check-lists.ts';
 import { checkPaths } from './check-paths.ts';
 import { evaluate } from './evaluate.ts';
@@ -148,7 +148,7 @@ test('limits the nesting depth', () => {
   expect(() => parseQuery('not '.repeat(100_000))).toThrow(QueryError);
 });
 
-test('throws only ControllerError for arbitrary input', () => {
+test('throws only ControllerError for arbitrary input', async () => {
   const typed = fc.oneof(
     fc.string({ unit: 'binary' }),
     fc
@@ -181,7 +181,7 @@ test('throws only ControllerError for arbitrary input', () => {
       )
       .map((words) => words.join(' ')),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(typed, (text) => {
       try {
         const expression = parseQuery(text);
@@ -250,17 +250,17 @@ const expression: fc.Arbitrary<Expression> = fc.letrec<{ tree: Expression }>((ti
 const withoutColumns = (query: Expression) =>
   JSON.parse(JSON.stringify(query, (key, inner) => (key === 'column' ? 0 : inner)));
 
-test('round-trips through printQuery and parseQuery', () => {
-  fc.assert(
+test('round-trips through printQuery and parseQuery', async () => {
+  await fc.assert(
     fc.property(expression, (query) => {
       expect(withoutColumns(parseQuery(printQuery(query)))).toEqual(withoutColumns(query));
     }),
   );
 });
 
-test('matches globs like the equivalent regular expression, without catastrophic backtracking', () => {
+test('matches globs like the equivalent regular expression, without catastrophic backtracking', async () => {
   const letters = fc.array(fc.constantFrom('a', 'b', '*', '?'), { maxLength: 8 }).map((all) => all.join(''));
-  fc.assert(
+  await fc.assert(
     fc.property(letters, fc.array(fc.constantFrom('a', 'b'), { maxLength: 8 }), (pattern, text) => {
       const same = new RegExp(`^${pattern.replaceAll('?', '.').replaceAll(/\*+/g, '.*')}$`);
       expect(matchesGlob(pattern, text.join(''))).toBe(same.test(text.join('')));

@@ -1,6 +1,6 @@
 import { spawnSync } from 'node:child_process';
 import type { Json } from '@rolecall/protocol';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { knownPaths } from '../store/fact-values/paths.ts';
 import { type FactType, typeOf } from '../store/fact-values/types.ts';
 import { evaluate } from './evaluate.ts';
@@ -152,10 +152,10 @@ const cases = [...knownPaths, 'package.openssl'].flatMap((path) =>
   Object.keys(OPERATORS).map((how) => [path, how] as const),
 );
 
-test('evaluates or rejects every operator on every fact, and accepts every spelling with =', () => {
+test('evaluates or rejects every operator on every fact, and accepts every spelling with =', async () => {
   for (const [path, how] of cases) {
     const type = typeOf(path);
-    fc.assert(
+    await fc.assert(
       fc.property(rank, rank, fc.nat(), (a, b, form) => {
         if (type === 'group' || type === 'any')
           return expect(answer(path, 1, how === 'in' ? 'in (1)' : `${how} 1`)).toBe('refused');

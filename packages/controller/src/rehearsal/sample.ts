@@ -75,7 +75,7 @@ export function sampleHosts(candidates: readonly Candidate[], uses: readonly Pla
     if (hosts[0] !== undefined && !hosts.some((host) => chosen.has(host))) chosen.add(hosts[0]);
   const clusters = uses.filter((placed) => formsCluster({ role: roleOf(placed) }));
   // A new member of one cluster may also join another, and give that an invalid size.
-  for (let before = -1; before !== chosen.size; ) {
+  for (let before = -1; before !== chosen.size;) {
     before = chosen.size;
     for (const cluster of clusters) {
       const others = namedFirst(cluster.hosts.filter((host) => !chosen.has(host)));

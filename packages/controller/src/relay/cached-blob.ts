@@ -47,7 +47,7 @@ export class CachedBlob {
     // Opened synchronously, so that it cannot be renamed in between.
     const file = openSync(this.#isComplete ? this.#path : this.#path + PARTIAL, 'r');
     try {
-      for (let position = start; position < this.size; ) {
+      for (let position = start; position < this.size;) {
         while (this.#error === undefined && position >= this.#available) await once(this.#events, 'progress');
         if (this.#error !== undefined) throw this.#error;
         const chunk = Buffer.allocUnsafe(Math.min(CHUNK_BYTES, this.#available - position));

@@ -115,7 +115,7 @@ async function serveCached(
 
 /** Yields a blob's content. Resumes after a takeover, or after the controller gave the download slot to another host. */
 async function* download(parts: Parts, peer: RelayPeer, options: RequestOptions, size: number): AsyncIterable<Buffer> {
-  for (let offset = 0, failures = 0; offset < size; ) {
+  for (let offset = 0, failures = 0; offset < size;) {
     try {
       const response = await send(parts, peer, {
         ...options,

@@ -1,5 +1,5 @@
 import type { InstanceId, RunEvent } from '@rolecall/protocol';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { holdersIn } from './schedule/locks.ts';
 import type { InstanceState } from './state/instance-state.ts';
 import type { RunState } from './state/state.ts';
@@ -39,8 +39,8 @@ const chance = fc.record({
   cut: fc.constantFrom(0, 0.2),
 });
 
-test('runs steps in order, always runs the finally steps, and holds the lock throughout', () => {
-  fc.assert(
+test('runs steps in order, always runs the finally steps, and holds the lock throughout', async () => {
+  await fc.assert(
     fc.property(
       fc.integer({ min: 1, max: 6 }),
       fc.integer({ min: 0, max: 2 }),

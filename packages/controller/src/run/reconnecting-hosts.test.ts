@@ -1,5 +1,5 @@
 import { partsOfInstance } from '@rolecall/protocol/id-parts';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { isDown, isUnstaged } from './state/instance-status.ts';
 import { playWithDisconnects } from './testing/disconnect-simulation.ts';
 import { drawing, site, world } from './testing/random-site.ts';
@@ -8,8 +8,8 @@ import { drawing, site, world } from './testing/random-site.ts';
 const churn = fc.record({ leaves: fc.constantFrom(0.01, 0.05, 0.2), returns: fc.constantFrom(0, 0.05, 0.5) });
 
 describe('a run whose hosts disconnect and reconnect', () => {
-  test('terminates with an outcome for every instance', () => {
-    fc.assert(
+  test('terminates with an outcome for every instance', async () => {
+    await fc.assert(
       fc.property(site, world, churn, (start, w, l) => {
         const end = playWithDisconnects(start, { ...drawing(w), ...l }, () => {});
         expect(end.instances.values().map(({ outcome }) => outcome)).not.toContain(null);
@@ -18,8 +18,8 @@ describe('a run whose hosts disconnect and reconnect', () => {
     );
   });
 
-  test('never takes a member down while maxUnavailable others are down or offline', () => {
-    fc.assert(
+  test('never takes a member down while maxUnavailable others are down or offline', async () => {
+    await fc.assert(
       fc.property(site, world, churn, (start, w, l) => {
         playWithDisconnects(start, { ...drawing(w), ...l }, (state, away, move) => {
           const node = state.instances.get(move.instance);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { Attempts } from './attempts.ts';
 
 let now = 0;
@@ -29,8 +29,8 @@ test('charges for every failure in a concurrent burst, up to a cap', () => {
   expect(attempts.waitFor('10.0.0.1')).toBe(301);
 });
 
-test('never allows more than the burst plus one attempt per second', () => {
-  fc.assert(
+test('never allows more than the burst plus one attempt per second', async () => {
+  await fc.assert(
     fc.property(fc.array(fc.nat(2_000), { minLength: 50, maxLength: 300 }), (pauses) => {
       const attempts = fresh();
       let allowed = 0;

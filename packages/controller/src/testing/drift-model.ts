@@ -1,6 +1,6 @@
 import type { HostName, Input, RunId, Tag } from '@rolecall/protocol';
 import { partsOfAssignment } from '@rolecall/protocol/id-parts';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Bed } from './bed.ts';
 import { ALTERED } from './fake-agent.ts';
 import { driftLines, Versions } from './versions.ts';
@@ -54,7 +54,7 @@ function filesOf(use: string, version: number): Readonly<Record<string, string>>
  */
 export async function runDriftModel(bed: Bed, seed: number, length: number): Promise<void> {
   const model = new Model(bed);
-  const steps = fc.sample(step, { seed, numRuns: length, unbiased: true });
+  const steps = await fc.sample<Step>(step, { seed, numRuns: length, plugins: [fc.unbiased()] });
   for (const [index, next] of steps.entries()) {
     try {
       await model.take(next);

@@ -1,5 +1,5 @@
 import { jest } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { keyFacts } from './expiry.ts';
 import { aptRepositoryProvider } from './provider.ts';
 
@@ -73,18 +73,18 @@ test('warns about a key that has expired or expires soon', () => {
   jest.useRealTimers();
 });
 
-test('returns undefined for invalid input without throwing', () => {
+test('returns undefined for invalid input without throwing', async () => {
   expect(keyFacts('')).toBeUndefined();
   expect(keyFacts('-----BEGIN PGP PUBLIC KEY BLOCK-----\n\nAAAA\n-----END PGP PUBLIC KEY BLOCK-----')).toBeUndefined();
-  fc.assert(
+  await fc.assert(
     fc.property(fc.uint8Array({ maxLength: 300 }), (bytes) => {
       keyFacts(`-----BEGIN-----\n\n${Buffer.from(bytes).toString('base64')}\n-----END-----`);
     }),
   );
 });
 
-test('never throws on a corrupted key', () => {
-  fc.assert(
+test('never throws on a corrupted key', async () => {
+  await fc.assert(
     fc.property(fc.nat(2_000), fc.nat(255), (at, value) => {
       const lines = KEYS.signsBySubkey.trim().split('\n');
       const bytes = Buffer.from(lines.slice(2, -2).join(''), 'base64');

@@ -71,7 +71,7 @@ function signatureOf(body: Buffer, key: Key | undefined): Signature | undefined 
 
 function subpacketsOf(bytes: Buffer): ReadonlyMap<number, Buffer> {
   const found = new Map<number, Buffer>();
-  for (let at = 0; at < bytes.length; ) {
+  for (let at = 0; at < bytes.length;) {
     const length = lengthAt(bytes, at);
     if (length === undefined || length.value === 0) break;
     const start = at + length.octets;

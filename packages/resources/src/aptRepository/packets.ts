@@ -15,7 +15,7 @@ export function dearmour(text: string): Buffer {
 /** Parses the packets of a key, stopping at the first malformed one. */
 export function packetsOf(bytes: Buffer): readonly Packet[] {
   const packets: Packet[] = [];
-  for (let at = 0; at < bytes.length; ) {
+  for (let at = 0; at < bytes.length;) {
     const header = headerAt(bytes, at);
     if (header === undefined || header.start + header.length > bytes.length) break;
     packets.push({ tag: header.tag, body: bytes.subarray(header.start, header.start + header.length) });

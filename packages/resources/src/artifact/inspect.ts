@@ -6,8 +6,7 @@ import type { ArtifactParams } from './resource.ts';
 import { checksumOf, missingIn, type Version } from './versions.ts';
 
 type Looked =
-  | { readonly is: 'known'; readonly content: string | undefined }
-  | { readonly is: 'unknown'; readonly reason: string };
+  { readonly is: 'known'; readonly content: string | undefined } | { readonly is: 'unknown'; readonly reason: string };
 
 export const folderOf = ({ path, version }: ArtifactParams): string => `${path}/${version}`;
 

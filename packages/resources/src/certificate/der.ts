@@ -49,7 +49,7 @@ export function time(date: Date): Buffer {
 export function inside(outer: Buffer): readonly Buffer[] {
   const parts: Buffer[] = [];
   const { start, end } = spanOf(outer, 0);
-  for (let at = start; at < end; ) {
+  for (let at = start; at < end;) {
     const span = spanOf(outer, at);
     parts.push(outer.subarray(at, span.end));
     at = span.end;

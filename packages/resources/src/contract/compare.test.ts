@@ -1,6 +1,6 @@
 import { Difference } from '@rolecall/protocol';
 import { applyPatch } from 'diff';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { type KnownKind, kinds } from '../kinds.ts';
 import { providers } from '../providers.ts';
 import { compare } from './compare.ts';
@@ -18,14 +18,14 @@ const text = fc
   .array(fc.constantFrom('one', 'two', 'three', '', ' four'), { maxLength: 40 })
   .chain((lines) => fc.constantFrom('', '\n').map((end) => lines.join('\n') + (lines.length > 0 ? end : '')));
 
-test('finds no differences in an identical state', () => {
-  fc.assert(
+test('finds no differences in an identical state', async () => {
+  await fc.assert(
     fc.property(state, (want) => expect(compare(want, { is: 'present', state: structuredClone(want) })).toEqual([])),
   );
 });
 
-test('ignores extra properties in the observed state', () => {
-  fc.assert(
+test('ignores extra properties in the observed state', async () => {
+  await fc.assert(
     fc.property(state, state, (want, extra) =>
       expect(compare(want, { is: 'present', state: { ...extra, ...want } })).toEqual([]),
     ),
@@ -50,8 +50,8 @@ function applied(found: object, differences: readonly Difference[]): object {
   return result;
 }
 
-test('finds no differences once they have been applied', () => {
-  fc.assert(
+test('finds no differences once they have been applied', async () => {
+  await fc.assert(
     fc.property(state, state, (want, found) => {
       const after = applied(found, compare(want, { is: 'present', state: found }));
       expect(compare(want, { is: 'present', state: after })).toEqual([]);
@@ -59,8 +59,8 @@ test('finds no differences once they have been applied', () => {
   );
 });
 
-test('produces a text diff that turns the observed text into the desired text', () => {
-  fc.assert(
+test('produces a text diff that turns the observed text into the desired text', async () => {
+  await fc.assert(
     fc.property(text, text, (from, to) => {
       const [difference, ...extra] = compare(
         { content: to },
@@ -75,7 +75,7 @@ test('produces a text diff that turns the observed text into the desired text', 
   );
 });
 
-test('never includes a secret value in a difference', () => {
+test('never includes a secret value in a difference', async () => {
   const secret = 'canary-7f3a';
   const around = fc.tuple(fc.string(), fc.string()).map(([before, after]) => before + secret + after);
   const withSecret = fc.oneof(
@@ -83,7 +83,7 @@ test('never includes a secret value in a difference', () => {
     around.map((value) => [value]),
     around.map((value) => ({ key: value })),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.option(withSecret), fc.option(withSecret), fc.boolean(), (from, to, isText) => {
       const differences = compare(
         { property: to ?? 'plain' },

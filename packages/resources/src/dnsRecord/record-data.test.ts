@@ -1,12 +1,12 @@
 import { secretMarker } from '@rolecall/protocol/secret-marker';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { kinds } from '../kinds.ts';
 import { forServer, fromServer, normal } from './record-data.ts';
 
 const text = fc.string({ unit: 'binary', minLength: 1, maxLength: 900 }).filter((value) => !/\p{Cc}/u.test(value));
 
-test('round-trips any TXT value through one line of quoted strings', () => {
-  fc.assert(
+test('round-trips any TXT value through one line of quoted strings', async () => {
+  await fc.assert(
     fc.property(text, (value) => {
       const written = forServer('TXT', value);
       expect(written).toMatch(/^"[^"\n]*"( "[^"\n]*")*$/);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { decodeLossless, encodeLossless, isText } from './lossless-text.ts';
 
 const bytes = fc.oneof(
@@ -6,8 +6,8 @@ const bytes = fc.oneof(
   fc.string({ unit: 'binary' }).map((text) => new TextEncoder().encode(text)),
 );
 
-test('round-trips bytes in any encoding', () => {
-  fc.assert(
+test('round-trips bytes in any encoding', async () => {
+  await fc.assert(
     fc.property(bytes, (file) => expect(Buffer.from(encodeLossless(decodeLossless(file)))).toEqual(Buffer.from(file))),
   );
 });

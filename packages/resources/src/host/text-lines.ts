@@ -7,7 +7,7 @@ export interface TextLine {
 /** Splits text into lines. Scans manually, because a regex over the whole text uses many times its size in memory. */
 export function linesOf(text: string): readonly TextLine[] {
   const lines: TextLine[] = [];
-  for (let offset = 0; offset < text.length; ) {
+  for (let offset = 0; offset < text.length;) {
     const found = text.indexOf('\n', offset);
     const stop = found === -1 ? text.length : found;
     const end = found === -1 ? '' : stop > offset && text[stop - 1] === '\r' ? '\r\n' : '\n';

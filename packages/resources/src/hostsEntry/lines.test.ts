@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { readName, removeName, setName } from './lines.ts';
 
 const line = fc.constantFrom(
@@ -19,8 +19,8 @@ const desired = fc.record({
   aliases: fc.uniqueArray(fc.constantFrom('redis', 'web', 'cache')),
 });
 
-test('setName is idempotent, reads back correctly and preserves other names', () => {
-  fc.assert(
+test('setName is idempotent, reads back correctly and preserves other names', async () => {
+  await fc.assert(
     fc.property(text, desired, (before, named) => {
       const updated = setName(before, 'redis-1', named);
       expect(readName(updated, 'redis-1', named.aliases)).toEqual(named);
@@ -32,8 +32,8 @@ test('setName is idempotent, reads back correctly and preserves other names', ()
   );
 });
 
-test('adding and removing a new name restores the original text', () => {
-  fc.assert(
+test('adding and removing a new name restores the original text', async () => {
+  await fc.assert(
     fc.property(text, (before) => {
       const whole = before === '' || before.endsWith('\n') ? before : `${before}\n`;
       const updated = setName(whole, 'new', { addresses: ['10.0.0.1'], aliases: [] });

@@ -21,9 +21,7 @@ const SCRIPT_START = /^(firstaction|lastaction|prerotate|postrotate|preremove)\b
 const MAX_DEPTH = 16;
 
 type Statement =
-  | { readonly include: string }
-  | { readonly patterns: readonly string[]; readonly body: string[] }
-  | string;
+  { readonly include: string } | { readonly patterns: readonly string[]; readonly body: string[] } | string;
 
 const wordsOf = (line: string): readonly string[] =>
   [...line.matchAll(/"([^"]*)"|'([^']*)'|([^\s"']+)/g)].map(

@@ -1,5 +1,5 @@
 import { Catalog, decode, MAX_JSON_DEPTH } from '@rolecall/protocol';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { mangled } from '../../testing/mangled.ts';
 import { CatalogParser, CatalogStreamParser } from './parser.ts';
 
@@ -43,8 +43,8 @@ test('parses a catalog like the schema does, regardless of chunking and whitespa
   expect(read(JSON.stringify({ ...catalog, extra: 1 })).ok).toBe(false);
 });
 
-test('agrees with the schema on mangled catalogs, regardless of chunking', () => {
-  fc.assert(
+test('agrees with the schema on mangled catalogs, regardless of chunking', async () => {
+  await fc.assert(
     fc.property(
       mangled([catalog, { ...catalog, resources: [resource, tricky] }]),
       fc.integer({ min: 1, max: 300 }),
@@ -59,9 +59,9 @@ test('agrees with the schema on mangled catalogs, regardless of chunking', () =>
   );
 });
 
-test('agrees with the standard decoder on corrupted JSON', () => {
+test('agrees with the standard decoder on corrupted JSON', async () => {
   const text = JSON.stringify({ ...catalog, resources: [resource, tricky] });
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.nat(text.length - 1),
       fc.constantFrom('', ',', '}', ']', '[', '{', '"', '\\', '0', 'x'),

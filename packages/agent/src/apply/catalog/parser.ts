@@ -40,7 +40,7 @@ export class CatalogStreamParser {
   /** Consumes the next chunk. The caller may reuse the buffer afterwards. */
   push(bytes: Buffer): void {
     let from = 0;
-    for (let i = 0; i < bytes.length && this.#error === undefined; ) {
+    for (let i = 0; i < bytes.length && this.#error === undefined;) {
       if (this.#inString) {
         i = this.#skipString(bytes, i);
         continue;

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { AgentLifetime } from '../../testing/agent-lifetime.ts';
 import { bindTo, resource } from '../../testing/memory.ts';
 import { planned } from '../../testing/planned.ts';
@@ -88,7 +88,7 @@ const someKinds = fc.array(fc.constantFrom('pack' as const, 'pack' as const, 'se
 
 test('converges, reports each resource once and loses no restart, wherever the agent is killed', async () => {
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       someKinds,
       fc.subarray(names),
       fc.array(fc.nat(12), { maxLength: 4 }),
@@ -115,7 +115,7 @@ test('converges, reports each resource once and loses no restart, wherever the a
 
 test('after any failure, reports are accurate and every written resource has a pending restart', async () => {
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       someKinds,
       fc.dictionary(fc.constantFrom(...names), fc.constantFrom('before', 'after', 'ignored'), {
         noNullPrototype: true,

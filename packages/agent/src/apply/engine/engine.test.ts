@@ -2,7 +2,7 @@ import type { CatalogResource, Change } from '@rolecall/protocol';
 import { diagnostic } from '@rolecall/protocol/diagnostic';
 import type { Host } from '@rolecall/resources';
 import { pendingRestarts } from '@rolecall/resources/pending-restarts';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { bindTo, MemoryHost, resource } from '../../testing/memory.ts';
 import { planned } from '../../testing/planned.ts';
 import { advance, type Phase, readOne } from './advance.ts';
@@ -149,7 +149,7 @@ test('a second apply reads once, writes nothing and journals nothing', async () 
 test("a plan predicts the apply's changes, including restarts, without side effects", async () => {
   const names = fc.constantFrom('a', 'b', 'c', 'd');
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       fc.dictionary(names, fc.constantFrom('on', 'off')),
       fc.subarray(['a', 'b', 'c', 'd']),
       async (initial, watched) => {

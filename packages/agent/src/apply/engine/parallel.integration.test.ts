@@ -1,5 +1,5 @@
 import type { CatalogResource } from '@rolecall/protocol';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { AgentLifetime } from '../../testing/agent-lifetime.ts';
 import { bindTo, MemoryHost, resource } from '../../testing/memory.ts';
 import { applyCatalog } from './apply.ts';
@@ -103,7 +103,7 @@ const names = ['a', 'b', 'c', 'd', 'e', 'f'];
 
 test('reports each member exactly once and correctly, wherever the agent is killed', async () => {
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       fc.subarray(names),
       fc.subarray(names, { maxLength: 2 }),
       fc.array(fc.nat(16), { maxLength: 4 }),

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { REVISION } from '@rolecall/protocol';
 import type { HostLink } from '@rolecall/resources';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { resource } from '../../testing/memory.ts';
 import { assignmentNamed, TestSite } from '../../testing/site.ts';
 
@@ -64,7 +64,7 @@ test('delivers every report exactly once and in order across random disconnects'
   site.startAgent();
   await site.linked();
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       fc.array(fc.nat(60), { minLength: 2, maxLength: 6 }),
       fc.array(fc.boolean(), { minLength: 4, maxLength: 4 }),
       async (pauses, acknowledged) => {

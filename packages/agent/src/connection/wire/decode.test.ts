@@ -1,5 +1,5 @@
 import { type Decoded, decode, MAX_FRAME_BYTES, MAX_JSON_DEPTH, ToAgent } from '@rolecall/protocol';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { mangled } from '../../testing/mangled.ts';
 import { decodeToAgent } from './decode.ts';
 
@@ -52,8 +52,8 @@ test.each(messages)('decodes $type like the schema', (message) => {
   expect(decoded).toEqual(decode(ToAgent, text));
 });
 
-test('agrees with the schema on mutated messages', () => {
-  fc.assert(
+test('agrees with the schema on mutated messages', async () => {
+  await fc.assert(
     fc.property(mangled(messages), (message) => {
       const text = JSON.stringify(message);
       expect([text, messageOrReason(decodeToAgent(text))]).toEqual([text, messageOrReason(decode(ToAgent, text))]);

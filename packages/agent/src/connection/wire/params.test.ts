@@ -1,5 +1,5 @@
 import { kinds } from '@rolecall/resources/kinds';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { validateKindParams } from './decode.ts';
 
 const samples: Readonly<Record<keyof typeof kinds, readonly Record<string, unknown>[]>> = {
@@ -95,9 +95,9 @@ test.each(cases)('%s accepts valid parameters and applies the schema defaults: %
   expect(given).toEqual(schema.parse(params));
 });
 
-test.each(cases)('%s rejects wrong types and unknown keys like its schema: %j', (kind, params) => {
+test.each(cases)('%s rejects wrong types and unknown keys like its schema: %j', async (kind, params) => {
   const schema = kinds[kind as keyof typeof kinds].params;
-  fc.assert(
+  await fc.assert(
     fc.property(fc.constantFrom(...Object.keys(params), 'unknown'), fc.jsonValue(), (name, value) => {
       const mangled = { ...structuredClone(params), [name]: value };
       const { data, error } = schema.safeParse(mangled);

@@ -7,7 +7,7 @@ import { type AddressInfo, connect, createServer, type Server } from 'node:net';
 import { tmpdir, userInfo } from 'node:os';
 import { join } from 'node:path';
 import { Answer, type Ask } from '@rolecall/protocol';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { answerAsk } from './answer-ask.ts';
 import { MAX_TEXT_BYTES } from './answers.ts';
 
@@ -263,7 +263,7 @@ describe('secrets', () => {
 
   test('never leaves part of a secret at the truncation point', async () => {
     await fc.assert(
-      fc.asyncProperty(
+      fc.property(
         fc.integer({ min: MAX_TEXT_BYTES - 2 * secret.length, max: MAX_TEXT_BYTES + 4 }),
         fc.nat(60),
         async (before, after) => {

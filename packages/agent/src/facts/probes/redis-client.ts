@@ -38,7 +38,7 @@ export function sendRedisCommands(
 /** Decodes `count` replies, or returns undefined if they haven't all arrived yet. */
 function decodeReplies(received: Buffer, count: number): readonly Reply[] | undefined {
   const replies: Reply[] = [];
-  for (let end = 0; replies.length < count; ) {
+  for (let end = 0; replies.length < count;) {
     const next = decodeReply(received, end);
     if (next === undefined && received.length > MAX_REPLY_BYTES)
       throw new Error(`the reply exceeds ${MAX_REPLY_BYTES / 1024} KiB`);

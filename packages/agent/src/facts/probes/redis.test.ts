@@ -1,6 +1,6 @@
 import { type AddressInfo, createServer, type Server, type Socket } from 'node:net';
 import { Answer } from '@rolecall/protocol';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { answerAsk } from './answer-ask.ts';
 import { isReadOnlyRedisCommand } from './redis-commands.ts';
 import { decodeReply, encodeCommand } from './resp.ts';
@@ -32,7 +32,7 @@ async function listen(): Promise<void> {
 
 function commandsIn(bytes: Buffer): readonly (readonly string[])[] {
   const commands: (readonly string[])[] = [];
-  for (let end = 0; end < bytes.length; ) {
+  for (let end = 0; end < bytes.length;) {
     const next = decodeReply(bytes, end);
     if (next === undefined) break;
     commands.push(next.reply as readonly string[]);
@@ -166,9 +166,9 @@ describe('when the server is not Redis', () => {
   });
 });
 
-test('round-trips a command, and treats any prefix of it as incomplete', () => {
+test('round-trips a command, and treats any prefix of it as incomplete', async () => {
   const words = fc.array(fc.string({ unit: 'grapheme' }), { minLength: 1 });
-  fc.assert(
+  await fc.assert(
     fc.property(words, fc.nat(), (given, cutAt) => {
       const bytes = Buffer.from(encodeCommand(given));
       expect(decodeReply(bytes)).toEqual({ reply: given, end: bytes.length });

@@ -14,7 +14,7 @@ import {
 } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { Accounts } from '../accounts.ts';
 import { Digests } from '../digests.ts';
 import { type InspectDeps, inspectPaths } from './inspect-paths.ts';
@@ -139,14 +139,14 @@ async function expectCorrectHashes(
 
 test('detects changes in quick succession', async () => {
   await fc.assert(
-    fc.asyncProperty(changes, (history) => expectCorrectHashes(history, {}, 0)),
+    fc.property(changes, (history) => expectCorrectHashes(history, {}, 0)),
     { numRuns: 150 },
   );
 });
 
 test('never returns a stale cached hash, however the change is disguised', async () => {
   await fc.assert(
-    fc.asyncProperty(changes, (history) => expectCorrectHashes(history, { now: later }, TICK_MS)),
+    fc.property(changes, (history) => expectCorrectHashes(history, { now: later }, TICK_MS)),
     { numRuns: 20 },
   );
 });

@@ -167,7 +167,7 @@ const readInto = promisify(read);
 async function hashOf(fd: number, size: number): Promise<string> {
   const hash = createHash('sha256');
   const chunk = Buffer.allocUnsafe(Math.min(size + 1, 256 * 1024));
-  for (let total = 0; ; ) {
+  for (let total = 0; ;) {
     const { bytesRead } = await readInto(fd, chunk, 0, chunk.length, null);
     if (bytesRead === 0) return hash.digest('hex');
     hash.update(chunk.subarray(0, bytesRead));

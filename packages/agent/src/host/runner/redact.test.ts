@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { HIDDEN, Redactor } from './redact.ts';
 
 const redact = (secrets: readonly string[], chunks: readonly Uint8Array[]): string => {
@@ -32,10 +32,10 @@ const expected = (secrets: readonly string[], text: string): string => {
 };
 
 describe('Redactor', () => {
-  it('gives the same result for any chunking, including overlapping secrets', () => {
+  it('gives the same result for any chunking, including overlapping secrets', async () => {
     const letters = fc.constantFrom('~', '^', '`');
     const secret = fc.string({ unit: letters, minLength: 6, maxLength: 9 });
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.array(secret, { minLength: 1, maxLength: 3 }),
         fc.array(fc.oneof(fc.string({ unit: letters, maxLength: 12 }), secret), { maxLength: 8 }),

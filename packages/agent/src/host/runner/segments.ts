@@ -59,7 +59,7 @@ export class SegmentedStream {
   #write(bytes: Buffer): void {
     if (this.#failure !== undefined) return;
     try {
-      for (let at = 0; at < bytes.length; ) {
+      for (let at = 0; at < bytes.length;) {
         const written = writeSync(this.#fd, bytes, at, Math.min(bytes.length - at, SEGMENT_BYTES - this.#segmentBytes));
         at += written;
         this.#segmentBytes += written;

@@ -81,7 +81,7 @@ export class SpooledStream {
   #write(bytes: Buffer): void {
     if (this.#failure !== undefined) return;
     try {
-      for (let at = 0; at < bytes.length; ) at += writeSync(this.#fd, bytes, at);
+      for (let at = 0; at < bytes.length;) at += writeSync(this.#fd, bytes, at);
     } catch (thrown) {
       this.#failure = messageOf(thrown);
     }

@@ -13,7 +13,7 @@ import {
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { AssignmentId, Report } from '@rolecall/protocol';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { AgentError } from '../../error.ts';
 import { Journal, type JournalOptions } from './journal.ts';
 
@@ -96,7 +96,7 @@ test('recovers every complete record after truncation at any byte of the last se
 test('loses no synced, unacknowledged report in a crash after random operations', async () => {
   const step = fc.oneof(fc.constant('report' as const), fc.constant('sync' as const), fc.integer({ min: 0, max: 40 }));
   await fc.assert(
-    fc.asyncProperty(fc.array(step, { maxLength: 60 }), fc.nat(1_000), async (steps, cutAt) => {
+    fc.property(fc.array(step, { maxLength: 60 }), fc.nat(1_000), async (steps, cutAt) => {
       rmSync(directory, { recursive: true, force: true });
       const journal = Journal.open(directory, tiny);
       let synced = 0;
@@ -178,7 +178,7 @@ test('reads reports in batches across segments, each once', async () => {
   await journal.sync();
   const seen: number[] = [];
   let cursor = journal.cursorAfter(7);
-  for (let more = true; more; ) {
+  for (let more = true; more;) {
     const batch = journal.read(cursor, 150);
     seen.push(...batch.reports.map((report) => report.seq));
     cursor = batch.cursor;

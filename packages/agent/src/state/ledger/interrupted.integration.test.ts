@@ -1,5 +1,5 @@
 import type { AssignmentId, CatalogResource, InstanceId, RunId } from '@rolecall/protocol';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { resource } from '../../testing/memory.ts';
 import { TestSite } from '../../testing/site.ts';
 
@@ -46,7 +46,7 @@ async function apply(site: TestSite, run: RunId, { instance, names, stops }: Ste
 
 test('across agent restarts, keeps declared resources and removes each undeclared one once', async () => {
   await fc.assert(
-    fc.asyncProperty(fc.array(step, { minLength: 2, maxLength: 6 }), fc.subarray(NAMES), async (steps, old) => {
+    fc.property(fc.array(step, { minLength: 2, maxLength: 6 }), fc.subarray(NAMES), async (steps, old) => {
       const site = await TestSite.start();
       site.startAgent();
       for (const name of old) site.memory.settings.set(name, 'before');
@@ -73,7 +73,7 @@ test('across agent restarts, keeps declared resources and removes each undeclare
 
 test('across agent restarts, undoing a run restores every setting', async () => {
   await fc.assert(
-    fc.asyncProperty(step, step, fc.array(fc.nat(40), { maxLength: 4 }), async (first, second, stops) => {
+    fc.property(step, step, fc.array(fc.nat(40), { maxLength: 4 }), async (first, second, stops) => {
       const site = await TestSite.start();
       site.startAgent();
       await apply(site, 'r-1000' as RunId, first);

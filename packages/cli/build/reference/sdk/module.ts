@@ -80,7 +80,7 @@ export function readExports(entryPoint: string): readonly Export[] {
     return statement.specifiers.map((specifier): Export => {
       const name = textOf(entry, specifier.exported);
       if (module === undefined) return { name, from, declaration: undefined, comment: commentOf(statement) };
-      const local = specifier.type === 'ExportSpecifier' ? specifier.local.name : name;
+      const local = specifier.type === 'ExportSpecifier' ? textOf(entry, specifier.local) : name;
       const declaration = findDeclaration(module, local);
       if (declaration === undefined) throw new Error(`${module.path} does not declare ${local}. Export it directly.`);
       return { name, from, declaration: { ...declaration, name }, comment: declaration.comment };

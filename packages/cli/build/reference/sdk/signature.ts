@@ -67,9 +67,9 @@ function factorySignature(module: Module, name: string, call: Call): string | un
     return created && functionSignature(module, name, created);
   }
   const parameters = factory.typeParameters?.type === 'TSTypeParameterDeclaration' ? factory.typeParameters.params : [];
-  const typeArguments = call.typeParameters?.params.map((type) => textOf(module, type)) ?? [];
+  const typeArguments = call.typeArguments?.params.map((type) => textOf(module, type)) ?? [];
   const substitute = (word: string): string =>
-    typeArguments[parameters.findIndex((parameter) => parameter.name === word)] ?? word;
+    typeArguments[parameters.findIndex((parameter) => parameter.name.name === word)] ?? word;
   return name + textOf(module, factory.returnType).replace(/\w+/g, substitute);
 }
 

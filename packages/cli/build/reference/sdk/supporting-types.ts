@@ -7,7 +7,7 @@ export const declarationId = ({ module, name }: Declaration): string => `${modul
 /** Returns the type names and `typeof` operands in a signature, except for the declaration's own type parameters. */
 function referencedNames({ nodes: [node] }: Declaration, code: string): readonly string[] {
   const generics = 'typeParameters' in node ? node.typeParameters : undefined;
-  const ownNames = generics?.type === 'TSTypeParameterDeclaration' ? generics.params.map(({ name }) => name) : [];
+  const ownNames = generics?.type === 'TSTypeParameterDeclaration' ? generics.params.map(({ name }) => name.name) : [];
   const names = code.replace(/\/\*.*?\*\//gs, '').match(/\b[A-Z][a-z]\w*|(?<=\btypeof )\w+/g) ?? [];
   return names.filter((name) => !ownNames.includes(name));
 }

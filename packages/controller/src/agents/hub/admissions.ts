@@ -33,7 +33,7 @@ export class Admissions {
   async request(link: Link, handlers: AdmissionHandlers): Promise<void> {
     let silent: Link | undefined;
     // A third connection may have been admitted during the probe.
-    for (let rival = this.#current.get(link.host); rival?.isOpen && rival !== silent; ) {
+    for (let rival = this.#current.get(link.host); rival?.isOpen && rival !== silent;) {
       const isAlive = await rival.respondsWithin(this.#probeMs);
       if (!link.isOpen) return;
       if (isAlive) return handlers.conflict(rival);

@@ -1,10 +1,10 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { Budget } from './budget.ts';
 
 const MIB = 1024 * 1024;
 
-test('limits a sender to the burst plus 16 MiB per second', () => {
-  fc.assert(
+test('limits a sender to the burst plus 16 MiB per second', async () => {
+  await fc.assert(
     fc.property(fc.array(fc.nat(256 * 1024), { minLength: 500, maxLength: 1_000 }), (sizes) => {
       let now = 0;
       const budget = new Budget(() => now);

@@ -24,7 +24,7 @@ export function encodeFrames(frames: readonly Frame[]): Buffer {
 
 /** @throws RangeError if a frame is truncated */
 export function* decodeFrames(bytes: Buffer): Iterable<Frame> {
-  for (let offset = 0; offset < bytes.length; ) {
+  for (let offset = 0; offset < bytes.length;) {
     const start = offset + HEADER_BYTES;
     const end = start + bytes.readUInt32BE(offset + 5);
     if (end > bytes.length) throw new RangeError('truncated frame');

@@ -28,7 +28,7 @@ export async function* follow({ database, hub, id, held, open, signal }: Followi
   const unfollow = open?.follow();
   let wasConnected = true;
   try {
-    for (let position = held; !signal.aborted; ) {
+    for (let position = held; !signal.aborted;) {
       const news = open?.news;
       // Check this before reading, so that the last output and the result are not missed.
       const isOver = open?.isOver(position);

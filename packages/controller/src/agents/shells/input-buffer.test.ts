@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { ShellInputBuffer } from './input-buffer.ts';
 
 const text = (bytes: Uint8Array): string => Buffer.from(bytes).toString();
@@ -13,7 +13,7 @@ class Host {
   }
 }
 
-test('delivers each keystroke once and in order, despite lost messages and reconnects', () => {
+test('delivers each keystroke once and in order, despite lost messages and reconnects', async () => {
   const step = fc.oneof(
     fc.record({
       is: fc.constant('type' as const),
@@ -21,7 +21,7 @@ test('delivers each keystroke once and in order, despite lost messages and recon
     }),
     fc.constantFrom('send', 'send, unanswered', 'lose', 'relink', 'repeat').map((is) => ({ is, text: '' })),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(step, { maxLength: 40 }), (steps) => {
       const [typed, host] = [new ShellInputBuffer(0), new Host()];
       let [all, number, last] = ['', 0, ''];

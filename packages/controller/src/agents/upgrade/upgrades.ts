@@ -67,7 +67,7 @@ export class AgentUpgrades {
     const connected = hosts.filter((host) => hub.isLinked(host));
     for (const host of hosts.filter((name) => !connected.includes(name)))
       yield { is: 'unreachable', host, why: whyOffline(this.#parts.hub, host, 'it') };
-    for (let next = 0; next < connected.length && !caller.signal.aborted; ) {
+    for (let next = 0; next < connected.length && !caller.signal.aborted;) {
       const batch = connected.slice(next, next + (next === 0 ? 1 : wave));
       next += batch.length;
       const outcomes = await Promise.all(batch.map((host) => this.#upgrade(host, script, bundle, caller)));

@@ -92,7 +92,7 @@ test('shows applied changes with their run, and whether they corrected drift', a
 test('paginates without gaps, even if many events share a timestamp', async () => {
   for (const at of [1, 2, 2, 2, 2, 3]) await commit(database, recordDisconnected(host, at));
   const times: number[] = [];
-  for (let from: Awaited<ReturnType<typeof ask>>['next'] = { until: 9, skip: 0 }; from !== null; ) {
+  for (let from: Awaited<ReturnType<typeof ask>>['next'] = { until: 9, skip: 0 }; from !== null;) {
     const { events, next } = await ask({ from, most: 2 });
     times.push(...events.map(({ at }) => at));
     from = next;

@@ -1,5 +1,5 @@
 import { api, type Grant, type HostName } from '@rolecall/protocol';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { addCommand } from '../../store/commands/commands.ts';
 import { commit } from '../../store/core/commit.ts';
 import { enrolled } from '../../testing/live-agent.ts';
@@ -50,7 +50,7 @@ const tokenFor = async (grants: readonly Grant[]): Promise<string> =>
 test('prevents a limited operator from seeing or changing other hosts', async () => {
   const labelled = fc.array(fc.constantFrom(...TIERS), { minLength: HOSTS.length, maxLength: HOSTS.length });
   await fc.assert(
-    fc.asyncProperty(labelled, expression, async (tiers, grant) => {
+    fc.property(labelled, expression, async (tiers, grant) => {
       for (const [i, host] of HOSTS.entries())
         await live.call('hosts.label', {
           host,

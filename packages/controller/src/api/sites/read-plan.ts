@@ -39,7 +39,7 @@ type Node = RunEventOf<'graph'>['instances'][number];
 /** Reads a finished plan, yielding to the event loop between pages. */
 export async function readPlan(database: Database, plan: RunId): Promise<ReadPlan> {
   const reader = new Reader();
-  for (let seq = 0; ; ) {
+  for (let seq = 0; ;) {
     const events = await eventsOf(database, plan, seq, PAGE);
     for (const { body } of events) reader.take(body);
     if (events.length < PAGE) return reader.end();

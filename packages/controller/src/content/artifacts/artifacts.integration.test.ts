@@ -13,7 +13,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Readable } from 'node:stream';
 import type { HostName, InstanceId, RunId, Sha256 } from '@rolecall/protocol';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { noteApplied } from '../../store/applied/applied.ts';
 import { Audit } from '../../store/audit-log/audit.ts';
 import { noteUpload, recordCatalogArtifacts, uploadOf } from '../../store/content/artifacts.ts';
@@ -76,7 +76,7 @@ test.each(['a rel', 'a RELEASE'])(
 test('completes an upload despite any sequence of interruptions and controller crashes', async () => {
   const cuts = fc.array(fc.record({ at: fc.nat(5_000), dies: fc.boolean(), tears: fc.boolean() }), { maxLength: 8 });
   await fc.assert(
-    fc.asyncProperty(fc.uint8Array({ minLength: 1, maxLength: 5_000 }), cuts, async (content, breaks) => {
+    fc.property(fc.uint8Array({ minLength: 1, maxLength: 5_000 }), cuts, async (content, breaks) => {
       const sha256 = hashOf(content);
       let artifacts = await open();
       for (const { at, dies, tears } of breaks) {

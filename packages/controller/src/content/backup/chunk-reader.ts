@@ -15,7 +15,7 @@ export class ChunkReader {
 
   /** Yields the next `size` bytes as they arrive. Throws if the stream ends early. */
   async *next(size: number): AsyncGenerator<Uint8Array> {
-    for (let remaining = size; remaining > 0; ) {
+    for (let remaining = size; remaining > 0;) {
       if (this.#rest.length === 0 && !(await this.#fill())) {
         this.#isCut = true;
         throw new Error('unexpected end of file');

@@ -7,7 +7,7 @@ import { ControllerError } from '@rolecall/protocol/controller-error';
  */
 export async function writeAll(file: FileHandle, path: string, content: AsyncIterable<Uint8Array>): Promise<void> {
   for await (const chunk of content) {
-    for (let written = 0; written < chunk.length; )
+    for (let written = 0; written < chunk.length;)
       written += (await writeSome(file, path, chunk, written)).bytesWritten;
   }
 }

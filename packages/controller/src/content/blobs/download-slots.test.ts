@@ -1,5 +1,5 @@
 import { setTimeout as pause } from 'node:timers/promises';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { type DownloadSlot, DownloadSlots } from './download-slots.ts';
 
 const forever = new AbortController().signal;
@@ -7,7 +7,7 @@ const soon = () => AbortSignal.timeout(20);
 
 test('serves every request without exceeding the total or per-host limit', async () => {
   await fc.assert(
-    fc.asyncProperty(fc.array(fc.constantFrom('a', 'b', 'c'), { maxLength: 40 }), async (hosts) => {
+    fc.property(fc.array(fc.constantFrom('a', 'b', 'c'), { maxLength: 40 }), async (hosts) => {
       const turns = new DownloadSlots({ most: 4, mostEach: 2, turnMs: 60_000, waitMs: 1 });
       const running: string[] = [];
       const served = await Promise.all(

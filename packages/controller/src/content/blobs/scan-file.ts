@@ -9,7 +9,7 @@ const CHUNK_BYTES = 64 * 1024;
 export async function* scanFile(path: string, start = 0): AsyncGenerator<Uint8Array> {
   await using file = await open(path);
   const buffer = Buffer.allocUnsafe(CHUNK_BYTES);
-  for (let position = start; ; ) {
+  for (let position = start; ;) {
     const { bytesRead } = await file.read({ buffer, position });
     if (bytesRead === 0) return;
     position += bytesRead;

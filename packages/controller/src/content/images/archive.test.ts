@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { dockerArchive, ociArchive, ociImage, sha256Of, tarOf } from '../../testing/image-archive.ts';
 import { BLOCK, paddingOf, TAR_END, tarHeader } from '../tar/header.ts';
 import { imagesIn } from './archive.ts';
@@ -117,10 +117,10 @@ describe('rejects invalid archives', () => {
     ],
   ])('%s', (_, content) => expect(resultOrError(content)).toMatchObject(refused));
 
-  test('either parses a corrupted archive or rejects it with no_image', () => {
+  test('either parses a corrupted archive or rejects it with no_image', async () => {
     const whole = ociArchive(a, b);
     const flip = fc.record({ at: fc.nat(whole.length - 1), to: fc.nat(255) });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(flip, { minLength: 1, maxLength: 4 }), fc.nat(whole.length), (flips, length) => {
         const bytes = Buffer.from(whole);
         for (const { at, to } of flips) bytes[at] = to;

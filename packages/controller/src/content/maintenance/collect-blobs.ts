@@ -48,7 +48,7 @@ export async function collectBlobs(pass: Pass, published: ReadonlySet<Sha256>): 
 
 async function listBlobs(pass: Pass): Promise<Set<Sha256>> {
   const hashes = new Set(await pass.blobs.files.list());
-  for (let after: string | undefined = ''; after !== undefined; ) {
+  for (let after: string | undefined = ''; after !== undefined;) {
     await pause(pass);
     const page = await blobHashesAfter(pass.database, after, BATCH_ROWS);
     for (const hash of page) hashes.add(hash);

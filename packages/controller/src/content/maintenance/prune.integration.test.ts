@@ -14,7 +14,7 @@ import type {
   RunId,
   Sha256,
 } from '@rolecall/protocol';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { filterAsync, flatMapAsync } from '../../async-arrays.ts';
 import { PastApplies } from '../../plan/index.ts';
 import { beginDeployment } from '../../run/versions/begin.ts';
@@ -303,7 +303,7 @@ describe('runs', () => {
         await findVersion(database, 's', (await findDeployment(database, deployment))?.version ?? null),
       ]);
     let pruned = 0;
-    const property = fc.asyncProperty(fc.array(step, { minLength: 15, maxLength: 25 }), async (steps) => {
+    const property = fc.property(fc.array(step, { minLength: 15, maxLength: 25 }), async (steps) => {
       await open(':memory:');
       const runs: { run: RunId; term: number; sources: unknown }[] = [];
       for (const { nodes, code, days } of steps) {

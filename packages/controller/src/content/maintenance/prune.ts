@@ -60,7 +60,7 @@ async function pruneHistory(pass: Pass, before: number): Promise<number> {
 }
 
 async function pruneOutput(pass: Pass, before: number): Promise<void> {
-  for (let after: number | undefined = 0; after !== undefined; ) {
+  for (let after: number | undefined = 0; after !== undefined;) {
     await pause(pass);
     const page = await streamsAfter(pass.database, after, before, BATCH_ROWS);
     const keys: number[] = [];

@@ -42,7 +42,7 @@ class Archive {
   }
 
   async #write(bytes: Uint8Array): Promise<void> {
-    for (let done = 0; done < bytes.length; ) done += (await this.#file.write(bytes, done)).bytesWritten;
+    for (let done = 0; done < bytes.length;) done += (await this.#file.write(bytes, done)).bytesWritten;
     this.#hash.update(bytes);
     this.#size += bytes.length;
     this.#onWritten(this.#size);

@@ -85,7 +85,7 @@ export const s3Transfer = (repository: S3Repository): Transfer => ({
     }
   },
   async *download(name) {
-    for (let start = 0, end = 1; start < end; ) {
+    for (let start = 0, end = 1; start < end;) {
       const { body, total } = await readRange(repository, `${repository.prefix}/${name}`, start, PART_BYTES);
       yield body;
       [start, end] = [start + body.length, total];

@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { writeArchive } from '../offline/write.ts';
 import { BLOCK, readTarHeader, tarHeader } from './header.ts';
 
@@ -28,9 +28,9 @@ test('writes archives that the tar command can read', async () => {
   );
 });
 
-test('round-trips headers, including sizes over 8 GiB, and rejects modified ones', () => {
+test('round-trips headers, including sizes over 8 GiB, and rejects modified ones', async () => {
   const names = fc.stringMatching(/^[a-z0-9/.-]{1,100}$/);
-  fc.assert(
+  await fc.assert(
     fc.property(names, fc.nat({ max: 2 ** 40 }), fc.nat(BLOCK - 1), (name, size, at) => {
       const header = Buffer.from(tarHeader({ name, size }));
       expect(readTarHeader(header)).toEqual({ name, size });

@@ -1,5 +1,5 @@
 import { ALL_AT_ONCE, type Json, type SiteDocument, type UseName } from '@rolecall/protocol';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { buildGraph } from './build-graph.ts';
 import { barrierId, type SiteHosts } from './graph.ts';
 import { releaseOrder, shortestCycle } from './shortest-cycle.ts';
@@ -40,8 +40,8 @@ const any = fc
   .chain((n) => fc.array(fc.uniqueArray(fc.nat(n - 1), { maxLength: 3 }), { minLength: n, maxLength: n }));
 
 describe('the graph of a site', () => {
-  test('orders dependencies before their dependents', () => {
-    fc.assert(
+  test('orders dependencies before their dependents', async () => {
+    await fc.assert(
       fc.property(acyclic, (edges) => {
         const graph = buildGraph(siteOf(['a', 'b'], uses(edges)));
         const place = new Map(graph.uses.map((use, index) => [use, index]));
@@ -59,8 +59,8 @@ describe('the graph of a site', () => {
     expect(buildGraph(siteOf(['a'], uses([[], [], [], []]))).uses).toEqual(['u0', 'u1', 'u2', 'u3']);
   });
 
-  test('finds a shortest cycle whenever one exists', () => {
-    fc.assert(
+  test('finds a shortest cycle whenever one exists', async () => {
+    await fc.assert(
       fc.property(any, (edges) => {
         const after = new Map(edges.map((list, node) => [node, list]));
         const loop = shortestCycle(after);

@@ -1,12 +1,12 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { affectedHostsOf } from './affected-hosts.ts';
 
 const hosts = ['a', 'b', 'c', 'd', 'e'].map((name) => name as never);
 const some = fc.subarray(hosts, { minLength: 1 });
 const anyHost = fc.constantFrom(...hosts);
 
-test('includes the departing host in everybody but not in afterwards, whether or not the site was edited', () => {
-  fc.assert(
+test('includes the departing host in everybody but not in afterwards, whether or not the site was edited', async () => {
+  await fc.assert(
     fc.property(some, some, anyHost, fc.option(anyHost), (listed, applied, host, to) => {
       fc.pre(host !== to);
       const request = { recipe: 'replace' as const, host, to };
@@ -21,8 +21,8 @@ test('includes the departing host in everybody but not in afterwards, whether or
   );
 });
 
-test('limits a drill to its own hosts', () => {
-  fc.assert(
+test('limits a drill to its own hosts', async () => {
+  await fc.assert(
     fc.property(some, some, some, (listed, applied, on) => {
       const { everybody, afterwards } = affectedHostsOf(listed, applied, { recipe: 'drill', host: null, to: null, on });
       expect([everybody, afterwards]).toEqual([[...on].sort(), [...on].sort()]);

@@ -1,5 +1,5 @@
 import type { Change, HostName } from '@rolecall/protocol';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { type BatchRules, batchesOf, type Candidate, groupOf } from './batches.ts';
 
 const hosts = (count: number, fields: (index: number) => Partial<Candidate> = () => ({})): readonly Candidate[] =>
@@ -42,10 +42,10 @@ test('a fleet in which every host differs has ten canaries', () => {
   expect(batches.map((batch) => batch.hosts.length)).toEqual([...Array(10).fill(1), 40]);
 });
 
-test('every host is in one batch, no batch mixes zones, and a required order is kept', () => {
+test('every host is in one batch, no batch mixes zones, and a required order is kept', async () => {
   const fields = fc.array(fc.record({ group: fc.constantFrom('x', 'y'), zone: fc.constantFrom('a', 'b', 'c') }));
   const batch = fc.array(fc.oneof(fc.integer({ min: 1, max: 5 }), fc.constantFrom('10%', '100%')), { maxLength: 3 });
-  fc.assert(
+  await fc.assert(
     fc.property(fields, fc.nat(3), batch, fc.boolean(), (all, canary, batch, keepOrder) => {
       const candidates = hosts(all.length, (index) => all[index] ?? {});
       const batches = divide(candidates, { canary, batch, keepOrder }).map((found) => found.hosts);

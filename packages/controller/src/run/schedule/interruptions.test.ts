@@ -1,5 +1,5 @@
 import { ALL_AT_ONCE, type InstanceId, type RunEvent, type Sha256, type UseName } from '@rolecall/protocol';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { RunState } from '../state/state.ts';
 import { drawing, world } from '../testing/random-site.ts';
 import { fold, graph, node, planned, play } from '../testing/simulation.ts';
@@ -54,8 +54,8 @@ function expectWithinLimits({ instances }: RunState): void {
   }
 }
 
-test('no mix of roles exceeds the limit of a cluster, and every run ends without a deadlock', () => {
-  fc.assert(
+test('no mix of roles exceeds the limit of a cluster, and every run ends without a deadlock', async () => {
+  await fc.assert(
     fc.property(runs, world, (run, inputs) => {
       const { instances } = play(run, drawing(inputs), expectWithinLimits);
       expect(instances.values().filter(({ phase, fault }) => phase !== 'ended' || fault?.code === 'deadlock')).toEqual(

@@ -1,5 +1,5 @@
 import { excludedBy, type RunEvent } from '@rolecall/protocol';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { isSameHolder } from '../../store/runs/locks.ts';
 import type { RunState } from '../state/state.ts';
 import { type Chance, type Cluster, heldBy, jobRun, playTogether } from '../testing/job-simulation.ts';
@@ -32,8 +32,8 @@ const play = (
 ) => playTogether([jobRun('x', 'x', a), jobRun('y', 'y', b)], rates, observe);
 
 describe('locks', () => {
-  test('are never held twice, within a run or across concurrent runs', () => {
-    fc.assert(
+  test('are never held twice, within a run or across concurrent runs', async () => {
+    await fc.assert(
       fc.property(both, (drawn) => {
         play(drawn, (runs) => {
           const held = runs.flatMap(heldBy);
@@ -48,8 +48,8 @@ describe('locks', () => {
     );
   });
 
-  test('never prevent two concurrent runs from finishing', () => {
-    fc.assert(
+  test('never prevent two concurrent runs from finishing', async () => {
+    await fc.assert(
       fc.property(both, (drawn) => {
         const ends = play(drawn, () => {});
         expect(ends.flatMap((run) => run.instances.values().map(({ outcome }) => outcome))).not.toContain(null);
@@ -58,8 +58,8 @@ describe('locks', () => {
     );
   });
 
-  test('retained from earlier attempts never prevent later runs from finishing', () => {
-    fc.assert(
+  test('retained from earlier attempts never prevent later runs from finishing', async () => {
+    await fc.assert(
       fc.property(both, clusters, clusters, ([a, b, rates], laterA, laterB) => {
         const former = playTogether([jobRun('x-1', 'x', a), jobRun('y-1', 'y', b)], { ...rates, cut: 0.5 }, () => {});
         const ends = playTogether([...former, jobRun('x-2', 'x', laterA), jobRun('y-2', 'y', laterB)], rates, () => {});
@@ -69,8 +69,8 @@ describe('locks', () => {
     );
   });
 
-  test('let each job be assigned once, and only after its predecessor', () => {
-    fc.assert(
+  test('let each job be assigned once, and only after its predecessor', async () => {
+    await fc.assert(
       fc.property(both, (drawn) => {
         const assigned: string[] = [];
         play(drawn, (runs, event) => {

@@ -1,6 +1,6 @@
 import { ALL_AT_ONCE, type Fault, type InstanceId, type Outcome } from '@rolecall/protocol';
 import { partsOfInstance } from '@rolecall/protocol/id-parts';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { DOWNTIME_HINT } from '../../plan/downtime-refusal.ts';
 import { isBarrier, useOfBarrier } from '../../plan/graph/graph.ts';
 import type { InstanceState } from '../state/instance-state.ts';
@@ -166,8 +166,8 @@ const end = ({ instance }: InstanceState, outcome: Outcome, fault: Fault | null 
 });
 
 describe('the indexed scheduler', () => {
-  test('makes the same moves as the reference implementation in every state', () => {
-    fc.assert(
+  test('makes the same moves as the reference implementation in every state', async () => {
+    await fc.assert(
       fc.property(site, world, (start, w) => {
         play(start, drawing(w), (state) => {
           expect(nextMoves(state)).toEqual(slowMoves(state));
@@ -177,8 +177,8 @@ describe('the indexed scheduler', () => {
     );
   });
 
-  test('gives the same wait reasons as the reference implementation', () => {
-    fc.assert(
+  test('gives the same wait reasons as the reference implementation', async () => {
+    await fc.assert(
       fc.property(site, world, (start, w) => {
         play(start, drawing(w), (state) => {
           const index = new RoundIndex(state);

@@ -1,6 +1,6 @@
 import type { InstanceId, Outcome, RunEvent, RunEventOf } from '@rolecall/protocol';
 import { partsOfInstance } from '@rolecall/protocol/id-parts';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { InstanceState } from '../state/instance-state.ts';
 import { isUnstaged, isWorking } from '../state/instance-status.ts';
 import { type RunState, stageOf } from '../state/state.ts';
@@ -21,8 +21,8 @@ const isForAll = (member: InstanceState): boolean => sharedRestartReasons(member
 const UP: ReadonlySet<Outcome> = new Set<Outcome>(['ok', 'changed', 'removed', 'unreachable']);
 
 describe('the scheduler', () => {
-  test('terminates every run with an outcome for each instance', () => {
-    fc.assert(
+  test('terminates every run with an outcome for each instance', async () => {
+    await fc.assert(
       fc.property(site, world, (start, w) => {
         const end = play(start, drawing(w), () => {});
         expect(Object.values(states(end))).not.toContain(null);
@@ -31,8 +31,8 @@ describe('the scheduler', () => {
     );
   });
 
-  test('never runs two instances on one host concurrently', () => {
-    fc.assert(
+  test('never runs two instances on one host concurrently', async () => {
+    await fc.assert(
       fc.property(site, world, (start, w) => {
         play(start, drawing(w), (state) => {
           const busy = state.instances
@@ -46,8 +46,8 @@ describe('the scheduler', () => {
     );
   });
 
-  test('never takes down more than maxUnavailable members', () => {
-    fc.assert(
+  test('never takes down more than maxUnavailable members', async () => {
+    await fc.assert(
       fc.property(site, world, (start, w) => {
         play(start, drawing(w), (state) => {
           for (const member of state.instances.values()) {
@@ -64,8 +64,8 @@ describe('the scheduler', () => {
     );
   });
 
-  test('changes no member until all members are staged', () => {
-    fc.assert(
+  test('changes no member until all members are staged', async () => {
+    await fc.assert(
       fc.property(site, world, (start, w) => {
         play(start, drawing(w), (state) => {
           for (const member of state.instances.values()) {
@@ -82,8 +82,8 @@ describe('the scheduler', () => {
     );
   });
 
-  test('never starts an instance before its dependencies are up', () => {
-    fc.assert(
+  test('never starts an instance before its dependencies are up', async () => {
+    await fc.assert(
       fc.property(site, world, (start, w) => {
         play(start, drawing(w), (state) => {
           for (const member of state.instances.values()) {

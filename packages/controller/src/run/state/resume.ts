@@ -33,7 +33,7 @@ export async function resumedRuns(database: Database, run: RunId): Promise<reado
   const undo = await rollbackOf(database, site, run);
   if (undo !== undefined) throw refused(`was rolled back by run ${undo}`, 'apply the site again, without --resume');
   const chain = [state];
-  for (let before = state.created.resumes; before !== null && chain.length < MAX_CHAIN_LENGTH; ) {
+  for (let before = state.created.resumes; before !== null && chain.length < MAX_CHAIN_LENGTH;) {
     const earlier = await stateOf(database, before);
     chain.unshift(earlier);
     before = earlier.created?.resumes ?? null;

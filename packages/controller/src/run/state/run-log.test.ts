@@ -1,5 +1,5 @@
 import type { RunEvent, RunId } from '@rolecall/protocol';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { commit } from '../../store/core/commit.ts';
 import type { Database } from '../../store/core/database.ts';
 import { defineWrite } from '../../store/core/write.ts';
@@ -29,18 +29,15 @@ test('keeps its state consistent with the stored events, whatever is written or 
     catchUp: (log: RunLog) => log.catchUp(),
   };
   await fc.assert(
-    fc.asyncProperty(
-      fc.array(fc.array(fc.constantFrom(...Object.values(actions))), { maxLength: 4 }),
-      async (rounds) => {
-        await database.run('DELETE FROM run_event');
-        const log = await RunLog.open(database, run);
-        for (const round of rounds) {
-          await Promise.allSettled(round.map((action) => action(log)));
-          const stored = (await eventsOf(database, run)).length;
-          expect([log.state.cancelling, log.expectedState.cancelling]).toEqual([stored, stored]);
-        }
-      },
-    ),
+    fc.property(fc.array(fc.array(fc.constantFrom(...Object.values(actions))), { maxLength: 4 }), async (rounds) => {
+      await database.run('DELETE FROM run_event');
+      const log = await RunLog.open(database, run);
+      for (const round of rounds) {
+        await Promise.allSettled(round.map((action) => action(log)));
+        const stored = (await eventsOf(database, run)).length;
+        expect([log.state.cancelling, log.expectedState.cancelling]).toEqual([stored, stored]);
+      }
+    }),
   );
 });
 

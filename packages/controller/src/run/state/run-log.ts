@@ -123,7 +123,7 @@ export class RunLog {
 
   /** Reads new events and wakes waiters. Call it after committing events without this log. */
   async catchUp(): Promise<void> {
-    for (let isBehind = true; isBehind; ) {
+    for (let isBehind = true; isBehind;) {
       const known = this.#storedSeq;
       const page = await eventsOf(this.#database, this.run, this.#seq, PAGE);
       const unseen = page.filter(({ seq }) => seq > this.#seq);

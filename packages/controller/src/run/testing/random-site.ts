@@ -1,5 +1,5 @@
 import { ALL_AT_ONCE, type InstanceId, type RunEvent, type Sha256 } from '@rolecall/protocol';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { fold, graph, node, planned, type World } from './simulation.ts';
 
 /** A resource whose change rules out a rolling restart. */
@@ -65,7 +65,10 @@ const users = (uses: readonly { readonly after: readonly number[] }[], u: number
   uses.flatMap(({ after }, other) => (other > u && after.includes(u) ? [`u${other}@h${h}` as InstanceId] : []));
 
 /** Uniformly distributed numbers in [0, 1). `fc.double` samples all doubles, most of which are close to 0. */
-export const numbers = fc.infiniteStream(fc.noBias(fc.nat(0xffff_ffff)).map((drawn) => drawn / 2 ** 32));
+export const numbers = fc.iterator(
+  fc.noBias(fc.nat(0xffff_ffff)).map((drawn) => drawn / 2 ** 32),
+  { minLength: Number.POSITIVE_INFINITY },
+) as fc.Arbitrary<Iterator<number, never>>;
 
 /** Generates the random inputs of a simulation. */
 export const world = fc.record({
@@ -79,7 +82,7 @@ export const drawing = ({
   failures,
   cancels,
 }: {
-  readonly seed: { next(): { value: number } };
+  readonly seed: Iterator<number, never>;
   readonly failures: number;
   readonly cancels: number;
 }): World => ({ failures, cancels, draw: () => seed.next().value });

@@ -31,7 +31,7 @@ export async function backfillVersions(store: VersionStore, onStart?: (applies: 
   const position = await positions.get(database, VERSION_BACKFILL);
   if (position === undefined) return;
   const applies: { run: RunId; site: string; term: number }[] = [];
-  for (let after: { started: number; run: string } | undefined = { started: -1, run: '' }; after !== undefined; ) {
+  for (let after: { started: number; run: string } | undefined = { started: -1, run: '' }; after !== undefined;) {
     const page = await runSummariesAfter(database, after, PAGE_SIZE);
     applies.push(...page.filter(({ mode, intent }) => mode === 'apply' && intent !== 'patch'));
     after = page.at(-1);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { recordAuditEntry } from '../access/audit.ts';
 import { commit } from '../core/commit.ts';
 import type { Database } from '../core/database.ts';
@@ -68,7 +68,7 @@ test('detects swapped rows, whether all columns or only one were swapped', async
 
 test('identifies the modified row for any change to a column', async () => {
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       fc.integer({ min: 1, max: 30 }),
       fc.constantFrom('operator', 'verb', 'subject', 'hash'),
       fc.string(),

@@ -86,7 +86,7 @@ test('pagination returns each change once, even while new changes are recorded',
   const id = await run(1);
   for (let i = 0; i < 7; i++) await record(id, 'web@a', file(`/${i}`));
   const seen: string[] = [];
-  for (let before: number | null | undefined; before !== null; ) {
+  for (let before: number | null | undefined; before !== null;) {
     const page = await list({ most: 3, ...(before === undefined ? {} : { before }) });
     seen.push(...page.changes.map(({ change }) => change.key));
     before = page.next;

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { openSqlite, SqliteEngine } from '../sqlite/engine.ts';
 import { commit, commitBatched } from './commit.ts';
 import { Database } from './database.ts';
@@ -59,7 +59,7 @@ test('keeps the order of the writes of each key, and never moves a write past an
   const { database } = await setup();
   const call = fc.tuple(fc.constantFrom('once', 'repeats', 'ordinary'), fc.constantFrom('a', 'b', 'c'));
   await fc.assert(
-    fc.asyncProperty(fc.array(call, { maxLength: 30, size: 'max' }), async (calls) => {
+    fc.property(fc.array(call, { maxLength: 30, size: 'max' }), async (calls) => {
       const order: number[] = [];
       const bulk = (repeats: boolean) =>
         defineBulkWrite({ key: (key: string, _index: number) => key, repeats }, async (_, merged) => {

@@ -25,7 +25,7 @@ function writeSynced(path: string, content: string | Uint8Array, mode: number): 
   const file = openSync(path, 'wx', mode);
   try {
     const bytes = Buffer.from(content);
-    for (let written = 0; written < bytes.length; ) written += writeSync(file, bytes, written);
+    for (let written = 0; written < bytes.length;) written += writeSync(file, bytes, written);
     fsyncSync(file);
   } finally {
     closeSync(file);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { begins, diffFacts, isBeginning, isRealChange, undo } from './difference.ts';
 
 const UNKNOWN = { unknown: 'not said by then' };
@@ -81,7 +81,7 @@ test('diffs very long lists quickly, and records large changes as one replacemen
   expect(process.cpuUsage(started).user).toBeLessThan(10_000_000);
 });
 
-test('undo restores the original document after any change', () => {
+test('undo restores the original document after any change', async () => {
   const key = fc.constantFrom('a', 'b', 'a.b', '', 'name', 'path', 'unknown', '0');
   const { document } = fc.letrec((tie) => ({
     value: fc.oneof({ maxDepth: 4 }, fc.constantFrom(null, 0, 1, 'x', true), tie('list'), tie('document')),
@@ -90,7 +90,7 @@ test('undo restores the original document after any change', () => {
   }));
   // Only `local` can have arbitrary keys. The release defines the keys of other groups.
   const groups = fc.record({ local: document });
-  fc.assert(
+  await fc.assert(
     fc.property(groups, groups, (before, after) => {
       const undone = undo(after as never, diffFacts(before as never, after as never), UNKNOWN);
       expect(undone).toEqual(before);

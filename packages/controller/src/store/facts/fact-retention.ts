@@ -45,7 +45,7 @@ export const adjustShares = (transaction: Transaction, shares: readonly Share[])
 export async function trimHistory(transaction: Transaction, { keepMs, maxBytes }: Bounds = BOUNDS): Promise<void> {
   const { query } = transaction;
   const cutoff = Date.now() - keepMs;
-  for (let dropped = 0; dropped < MAX_DROPPED_ROWS; ) {
+  for (let dropped = 0; dropped < MAX_DROPPED_ROWS;) {
     let { bytes } = await query.selectFrom('fact_history').select('bytes').executeTakeFirstOrThrow();
     // Usually there is nothing to delete, which the oldest row is enough to show.
     const oldest = await query

@@ -21,12 +21,7 @@ export const matchInstances = (reader: Reader, instances: readonly SiteInstance[
   });
 
 type InstanceTable =
-  | 'applied'
-  | 'drift_result'
-  | 'identity_file'
-  | 'instance_owner'
-  | 'instance_version'
-  | 'partial_write';
+  'applied' | 'drift_result' | 'identity_file' | 'instance_owner' | 'instance_version' | 'partial_write';
 
 export async function deleteInstanceRows(
   transaction: Transaction,

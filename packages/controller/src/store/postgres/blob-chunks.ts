@@ -38,7 +38,7 @@ export async function writeChunks(run: Run, hash: Sha256, path: string): Promise
 /** @throws ControllerError `damaged` after the last chunk, if the content does not match the hash */
 export async function* readChunks(reader: Reader, hash: Sha256): AsyncGenerator<Uint8Array> {
   const actual = createHash('sha256');
-  for (let start = 0; ; ) {
+  for (let start = 0; ;) {
     const row = await reader.get<{ content: Buffer }>(
       'SELECT content FROM blob_chunk WHERE hash = ? AND start = ?',
       hash,

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { ResourceError } from '../../contract/error.ts';
 import { byLine, entriesOf } from './by-line.ts';
 import type { KeyedFormat, Keys } from './keyed-format.ts';
@@ -76,8 +76,8 @@ describe.each(names)('%s', (name) => {
   const format = byLine(lineFormats[name]);
   const keys = keysOf(name);
 
-  test('merging is idempotent', () => {
-    fc.assert(
+  test('merging is idempotent', async () => {
+    await fc.assert(
       fc.property(file, keys, (text, owned) => {
         const once = set(format, text, owned);
         expect(format.set(once, owned)).toBe(once);
@@ -85,22 +85,22 @@ describe.each(names)('%s', (name) => {
     );
   });
 
-  test('reads back the desired values after merging', () => {
-    fc.assert(
+  test('reads back the desired values after merging', async () => {
+    await fc.assert(
       fc.property(file, keys, (text, owned) => expect(format.read(set(format, text, owned), owned)).toEqual(owned)),
     );
   });
 
-  test('preserves unowned lines and their order', () => {
-    fc.assert(
+  test('preserves unowned lines and their order', async () => {
+    await fc.assert(
       fc.property(file, keys, (text, owned) =>
         expect(unowned(set(format, text, owned), owned, name)).toEqual(unowned(text, owned, name)),
       ),
     );
   });
 
-  test('leaves a file that already matches byte for byte unchanged', () => {
-    fc.assert(
+  test('leaves a file that already matches byte for byte unchanged', async () => {
+    await fc.assert(
       fc.property(file, keys, (text, owned) => {
         const isUpToDate = JSON.stringify(format.read(text, owned)) === JSON.stringify(owned);
         if (isUpToDate) expect(format.set(text, owned)).toBe(text);

@@ -11,7 +11,7 @@ export function entriesOf(text: string, format: LineFormat): readonly TextLine[]
   const lines = linesOf(text);
   if (format.extent === undefined) return lines;
   const entries: TextLine[] = [];
-  for (let at = 0; at < lines.length; ) {
+  for (let at = 0; at < lines.length;) {
     const entryLines = lines.slice(at, at + format.extent(lines, at));
     const end = entryLines.at(-1)?.end ?? '';
     const whole = textOf(entryLines);

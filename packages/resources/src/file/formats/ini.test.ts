@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { ini } from './ini.ts';
 import type { Keys } from './keyed-format.ts';
 
@@ -32,8 +32,8 @@ const file = fc
 
 const sectionless = (text: string): readonly string[] => text.split(/\r?\n/).filter((row) => row.trim() !== '');
 
-test('is idempotent and reads back the desired values', () => {
-  fc.assert(
+test('is idempotent and reads back the desired values', async () => {
+  await fc.assert(
     fc.property(file, keys, (text, owned) => {
       const once = ini.set(text, owned);
       expect(ini.set(once, owned)).toBe(once);
@@ -43,8 +43,8 @@ test('is idempotent and reads back the desired values', () => {
   );
 });
 
-test('preserves unowned lines and their order', () => {
-  fc.assert(
+test('preserves unowned lines and their order', async () => {
+  await fc.assert(
     fc.property(file, (text) => {
       const result = ini.set(text, { new: 'u', 'fresh.new': 'w' });
       const added = new Set(['new', '[fresh]']);
@@ -54,8 +54,8 @@ test('preserves unowned lines and their order', () => {
   );
 });
 
-test('restores the file byte for byte when added keys are removed', () => {
-  fc.assert(
+test('restores the file byte for byte when added keys are removed', async () => {
+  await fc.assert(
     fc.property(file, (text) => {
       const whole = text === '' || text.endsWith('\n') ? text : `${text}\n`;
       const mixed = whole.includes('\r\n') ? whole.replaceAll(/\r?\n/g, '\r\n') : whole;

@@ -21,7 +21,7 @@ function parseEscape(bytes: string, at: number): Piece {
 function quotedWord(bytes: string, start: number): Piece | undefined {
   const quote = bytes[start];
   let text = '';
-  for (let at = start + 1; at < bytes.length; ) {
+  for (let at = start + 1; at < bytes.length;) {
     if (bytes[at] === quote) return /^(\s|$)/.test(bytes.slice(at + 1)) ? { text, end: at + 1 } : undefined;
     const escaped = bytes[at] === '\\' && (quote === '"' ? at + 1 < bytes.length : bytes[at + 1] === "'");
     const token: Piece = !escaped

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { byLine } from './by-line.ts';
 import { redis } from './redis.ts';
 import { quoteRedisWord, redisWords } from './redis-words.ts';
@@ -26,12 +26,14 @@ const word = fc.string({
   ),
 });
 
-test('round-trips any word through quoting', () => {
-  fc.assert(fc.property(word, (text) => expect(redisWords(`key ${quoteRedisWord(text)}`)).toEqual(['key', text])));
+test('round-trips any word through quoting', async () => {
+  await fc.assert(
+    fc.property(word, (text) => expect(redisWords(`key ${quoteRedisWord(text)}`)).toEqual(['key', text])),
+  );
 });
 
-test('never leaves a line break in a quoted word', () => {
-  fc.assert(fc.property(word, (text) => expect(quoteRedisWord(text)).not.toMatch(/[\n\r]/)));
+test('never leaves a line break in a quoted word', async () => {
+  await fc.assert(fc.property(word, (text) => expect(quoteRedisWord(text)).not.toMatch(/[\n\r]/)));
 });
 
 test.each([

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { readBlock, setBlock } from './blocks.ts';
 import { readLine, removeLine, setLine } from './lines.ts';
 
@@ -16,8 +16,8 @@ const owned = fc.constantFrom(
   { line: 'a', absent: true },
 );
 
-test('sets a line exactly once, idempotently, and keeps other lines', () => {
-  fc.assert(
+test('sets a line exactly once, idempotently, and keeps other lines', async () => {
+  await fc.assert(
     fc.property(text, owned, (before, spec) => {
       const result = setLine(before, spec);
       expect(readLine(result, spec)).toBe('absent' in spec ? null : spec.line);
@@ -36,8 +36,8 @@ test('inserts, replaces and removes a line by its patterns', () => {
   expect(removeLine('a\nPermitRootLogin no\nb\n', spec)).toBe('a\nb\n');
 });
 
-test('sets a block idempotently and restores the text on removal', () => {
-  fc.assert(
+test('sets a block idempotently and restores the text on removal', async () => {
+  await fc.assert(
     fc.property(text, fc.constantFrom('one', 'one\ntwo\n', 'x\n\n'), (before, block) => {
       const result = setBlock(before, 'name', block, marks);
       expect(readBlock(result, 'name', marks)).toBe(block.endsWith('\n') ? block : `${block}\n`);

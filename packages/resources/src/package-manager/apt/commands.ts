@@ -67,7 +67,7 @@ export async function runWithLock(
   what: string,
   next: Command | (() => Promise<Command>),
 ): Promise<Completed> {
-  for (let waited = 0; ; ) {
+  for (let waited = 0; ;) {
     const command = typeof next === 'function' ? await next() : next;
     const completed = await host.run(command);
     const holder = succeeded(completed) ? undefined : await holderOf(host, completed);

@@ -26,7 +26,7 @@ const NEWLINE = 10;
  */
 function entryOf(bytes: Buffer, start: number, end: number): PackageEntry | undefined {
   const fields = { Package: '', Status: '', Architecture: '', Version: '', Provides: '', 'Config-Version': '' };
-  for (let from = start; from < end; ) {
+  for (let from = start; from < end;) {
     const newline = bytes.indexOf(NEWLINE, from);
     const stop = newline === -1 || newline > end ? end : newline;
     const name = FIELDS.find((field) => startsWith(bytes, from, field));
@@ -58,7 +58,7 @@ function startsWith(bytes: Buffer, from: number, field: string): boolean {
 export function parseDpkgStatus(content: Uint8Array): ReadonlyMap<string, readonly PackageEntry[]> {
   const bytes = Buffer.from(content.buffer, content.byteOffset, content.byteLength);
   const byName = new Map<string, PackageEntry[]>();
-  for (let start = 0; start < bytes.length; ) {
+  for (let start = 0; start < bytes.length;) {
     const gap = bytes.indexOf('\n\n', start);
     const end = gap === -1 ? bytes.length : gap;
     const entry = entryOf(bytes, start, end);

@@ -20,7 +20,7 @@ export interface Collected {
 export async function collect(filter: ChangeFilter, onProgress: (lines: number) => void): Promise<Collected> {
   const all: Whole[] = [];
   let [lines, text] = [0, 0];
-  for (let before: number | null | undefined; before !== null; ) {
+  for (let before: number | null | undefined; before !== null;) {
     const page = await link.call(
       'changes.list',
       { ...filter, ...(before && { before }), each: true, most: 200 },

@@ -1,6 +1,6 @@
 import type { StoredEvent } from '@rolecall/protocol';
 import { emptyRun, follow } from '@rolecall/protocol/run-view';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { RunHistory } from './moments.ts';
 
 const HOSTS = 40;
@@ -21,10 +21,10 @@ const eventsTo = (count: number): StoredEvent[] =>
     return { seq: i + 1, at: i, body: bodies[i % bodies.length] } as unknown as StoredEvent;
   });
 
-test('seeking in any order gives the same state as replaying the events', () => {
+test('seeking in any order gives the same state as replaying the events', async () => {
   const events = eventsTo(5_000);
   const moments = events.reduce((all, event) => all.add(event), new RunHistory());
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(fc.integer({ min: 0, max: events.length }), { minLength: 1, maxLength: 5 }), (targets) => {
       for (const seq of targets) expect(moments.at(seq)).toEqual(events.slice(0, seq).reduce(follow, emptyRun()));
       expect(moments.at(events.length)).toBe(moments.now);

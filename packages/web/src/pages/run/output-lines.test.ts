@@ -1,5 +1,5 @@
 import type { LogChunk } from '@rolecall/protocol';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { linesWith, OutputLines } from './output-lines.ts';
 import { plainText } from './plain-text.ts';
 
@@ -13,8 +13,8 @@ const chunk = (bytes: Uint8Array, offset: number, of = 'r/redis@db-1/converge/1#
   }) as LogChunk;
 const textsOf = (lines: OutputLines): readonly string[] => lines.lines.map(({ text }) => text);
 
-test('reassembles lines from arbitrary chunks and ignores duplicates', () => {
-  fc.assert(
+test('reassembles lines from arbitrary chunks and ignores duplicates', async () => {
+  await fc.assert(
     fc.property(
       fc.array(fc.stringMatching(/^[a-zäöü€😀 ]{1,12}$/u), { minLength: 1, maxLength: 20 }),
       fc.array(fc.nat(60), { maxLength: 12 }),
@@ -49,10 +49,10 @@ test('drops and counts the oldest lines, and searches the rest', () => {
   );
 });
 
-test('strips terminal escape sequences and control characters', () => {
+test('strips terminal escape sequences and control characters', async () => {
   expect(plainText('\u001b[1;31mred\u001b[0m \u001b]0;title\u0007and\u001b(B plain\u0008')).toBe('red and plain\\x08');
   expect(plainText('10 %\r50 %\r100 %\r')).toBe('100 %');
-  fc.assert(
+  await fc.assert(
     fc.property(fc.string({ unit: 'binary' }), (text) => {
       expect(plainText(text)).toMatch(/^(?:\t|\P{Cc})*$/u);
     }),

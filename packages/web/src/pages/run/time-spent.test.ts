@@ -1,5 +1,5 @@
 import type { StoredEvent } from '@rolecall/protocol';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { spentText, timeSpent } from './time-spent.ts';
 
 const MINUTE = 60_000;
@@ -86,9 +86,9 @@ test('lists drains, probes and resources with details, merging identical ones', 
   ]);
 });
 
-test('never attributes more time than the run took, for any event order', () => {
+test('never attributes more time than the run took, for any event order', async () => {
   const steps = fc.array(fc.record({ host: fc.nat(5), what: fc.nat(3), wait: fc.nat(9) }), { maxLength: 60 });
-  fc.assert(
+  await fc.assert(
     fc.property(steps, (taken) => {
       let minute = 0;
       const nodes = Array.from({ length: 6 }, (_, i) => [`u${i % 2}@h-${i}`, ...(i % 2 ? ['u0@-'] : [])] as const);

@@ -1,15 +1,15 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { layOut } from './layout.ts';
 import { countByStatus, type GraphUse, shapeOf } from './shape.ts';
 
 const cellsTo = (count: number, word = 'ok') => Array.from({ length: count }, (_, i) => ({ name: `db-${i}`, word }));
 const drawn = (uses: readonly GraphUse[], room = 1_200) => layOut(uses, room);
 
-test('gives each use a box, without overlaps', () => {
+test('gives each use a box, without overlaps', async () => {
   const sites = fc.array(fc.record({ members: fc.nat(60), after: fc.array(fc.nat(20), { maxLength: 3 }) }), {
     maxLength: 14,
   });
-  fc.assert(
+  await fc.assert(
     fc.property(sites, fc.integer({ min: 240, max: 1_600 }), (rows, room) => {
       const uses = rows.map(({ members, after }, i) => ({
         use: `u${i}`,

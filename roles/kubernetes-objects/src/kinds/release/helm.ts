@@ -112,7 +112,7 @@ export async function revisionOf(host: Host, ref: ReleaseRef): Promise<Revision 
   const argv = helm(ref, 'history', ref.name, `--namespace=${ref.namespace}`, '--output=json');
   const history = (await queryJson(host, argv)) as unknown as readonly Revision[];
   let current = history.at(-1);
-  for (let next = current; next !== undefined; ) {
+  for (let next = current; next !== undefined;) {
     current = next;
     const target = Number(/^Rollback to (\d+)$/.exec(next.description)?.[1]);
     next = history.find(({ revision }) => revision === target && revision < (current?.revision ?? 0));

@@ -62,7 +62,7 @@ export class MinioServer implements Server {
   };
 
   async *#pages(bucket: string, query: Headers, next: (xml: string) => Headers): AsyncIterable<string> {
-    for (let position: Headers | undefined = {}; position !== undefined; ) {
+    for (let position: Headers | undefined = {}; position !== undefined;) {
       const xml = await this.text(bucket, { ...query, ...position, 'encoding-type': 'url' });
       if (xml === undefined) throw new ProgramError(`the bucket ${bucket} was deleted while it was read: try again`);
       if (!xml.trimEnd().endsWith('Result>')) throw new ProgramError(`MinIO's listing of ${bucket} is incomplete`);

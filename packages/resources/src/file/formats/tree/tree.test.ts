@@ -1,5 +1,5 @@
 import type { Json } from '@rolecall/protocol';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { stringify } from 'yaml';
 import { json, yaml } from './tree-format.ts';
 
@@ -54,9 +54,9 @@ describe.each([
   ['yaml', yaml, yamlText],
   ['json', json, jsonText],
 ] as const)('%s', (_, format, texts) => {
-  test('sets a key idempotently and preserves comments', () => {
+  test('sets a key idempotently and preserves comments', async () => {
     let done = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(texts, path, value, (text, key, desired) => {
         let result: string;
         try {
@@ -79,8 +79,8 @@ describe.each([
     expect(done).toBeGreaterThan(50);
   });
 
-  test('restores the original text when a new top-level key is removed', () => {
-    fc.assert(
+  test('restores the original text when a new top-level key is removed', async () => {
+    await fc.assert(
       fc.property(texts, value, (text, desired) => {
         fc.pre(/[a-z]/.test(text) && Object.keys(format.read(text, { a: 1, b: 1, port: 1 })).length > 0);
         const result = format.set(text, { fresh: desired });
