@@ -1,8 +1,11 @@
-import { type Logger, pino } from 'pino';
+import { type DestinationStream, type Logger, pino } from 'pino';
 
-/**
- * Logs to stderr. On a full disk, `pino.destination` would throw, and then retry forever instead of exiting. On a
- * terminal, `process.stderr` would block whenever its reader pauses.
- */
+/** `process.stderr` would block whenever a terminal is paused. Logging ends once the terminal has gone. */
+function terminalStream(): DestinationStream {
+  const stream = pino.destination(2);
+  return stream.on('error', () => Object.assign(stream, { write: () => true, flushSync() {}, end() {} }));
+}
+
+/** Logs to stderr. On a full disk, `pino.destination` would throw, and then retry forever instead of exiting. */
 export const openLog = (level = 'info'): Logger =>
-  pino({ level }, process.stderr.isTTY ? pino.destination(2) : process.stderr);
+  pino({ level }, process.stderr.isTTY ? terminalStream() : process.stderr);
