@@ -22,7 +22,8 @@ async function textsIn(host: Host, paths: Paths): Promise<readonly string[]> {
   );
 }
 
-const textLines = (text: string): readonly string[] => text.split('\n').filter((line) => !COMMENT.test(line));
+/** The last item of a list gains a comma when another is appended. */
+const textLines = (text: string): readonly string[] => text.split(/,?\n/).filter((line) => !COMMENT.test(line));
 
 function memberLines(value: unknown, path: readonly string[]): readonly string[] {
   if (Array.isArray(value))
@@ -35,7 +36,7 @@ const jsonLines = (text: string): readonly string[] => memberLines(JSON.parse(te
 
 /**
  * Compares two versions of some files, apart from comments. If all are JSON, each member counts as a line, such as
- * `log: level: "info"`, because a real line also changes if it gains a comma, or if its neighbour changes.
+ * `log: level: "info"`, because a real line may have several.
  */
 export function compareTexts(before: readonly string[], now: readonly string[]): ChangedLines {
   const compare = (linesOf: typeof textLines): ChangedLines => {
