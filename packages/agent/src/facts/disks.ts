@@ -46,9 +46,7 @@ export const withoutDiskIds = (facts: Facts): Facts =>
     ? { ...facts, disks: facts.disks.map(({ serial: _serial, ids: _ids, ...disk }) => disk) }
     : facts;
 
-/**
- * Adds the disks missing from the hardware inventory, which skips virtio and Xen disks and those attached after boot.
- */
+/** Adds the disks missing from the hardware inventory, such as ZFS volumes and those attached after boot. */
 export function withAllDisks(hardware: Facts['hardware'], disks: Facts['disks']): Facts['hardware'] {
   if ('unknown' in hardware || 'unknown' in disks) return hardware;
   const missing = disks

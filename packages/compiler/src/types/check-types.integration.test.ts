@@ -111,8 +111,8 @@ test('keeps the first sentence of an error and its suggestion', () => {
 
 test('rejects immediately if the compiler exits before responding', async () => {
   using compiler = new Compiler('/no/such/folder');
-  await expect(compiler.ask('updateSnapshot', {})).rejects.toMatchObject({ code: 'compiler' });
-  await expect(compiler.ask('updateSnapshot', {})).rejects.toMatchObject({ code: 'compiler' });
+  await expect(compiler.ask('createSnapshot', {})).rejects.toMatchObject({ code: 'compiler' });
+  await expect(compiler.ask('createSnapshot', {})).rejects.toMatchObject({ code: 'compiler' });
 });
 
 test('rejects if the compiler returns an error', async () => {

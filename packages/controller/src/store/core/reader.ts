@@ -26,7 +26,7 @@ export class Reader {
     this.query = new Kysely({
       dialect: {
         createDriver: () => new ExecuteDriver(execute),
-        createAdapter: () => (isSqlite ? new SqliteAdapter() : new PostgresAdapter()),
+        createAdapter: () => (isSqlite ? new UnlockedSqliteAdapter() : new PostgresAdapter()),
         createQueryCompiler: () => (isSqlite ? new SqliteQueryCompiler() : new PostgresQueryCompiler()),
         createIntrospector: (kysely) => (isSqlite ? new SqliteIntrospector(kysely) : new PostgresIntrospector(kysely)),
       },
@@ -51,6 +51,13 @@ export class Reader {
   #raw(sql: string, values: readonly unknown[]): ReturnType<Execute> {
     let count = 0;
     return this.execute(this.dialect === 'sqlite' ? sql : sql.replaceAll('?', () => `$${++count}`), values);
+  }
+}
+
+/** The engine orders the statements. Kysely's own lock would take quadratic time for a query per host. */
+class UnlockedSqliteAdapter extends SqliteAdapter {
+  override get supportsMultipleConnections(): boolean {
+    return true;
   }
 }
 
