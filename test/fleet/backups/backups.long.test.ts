@@ -21,7 +21,7 @@ describe.each(SUBJECTS)('%s', (name) => {
   const backUp = () => outputOf(fleet, 'backup', subject.use, '-y');
 
   beforeAll(async () => {
-    ({ subject } = await import(`./backups/subjects/${name}.ts`));
+    ({ subject } = await import(`./subjects/${name}.ts`));
     const all = [...hosts('old'), ...hosts('new'), 'spare'];
     lab = await startBackupFleet(all, subject);
     fleet = lab.fleet;
