@@ -29,10 +29,10 @@ const MAINS = [
   .map(path)
   .filter((file) => existsSync(file));
 
-test.each(MAINS)('%s is bundled without a schema library, and stays below 1.85 MB', async (main) => {
+test.each(MAINS)('%s is bundled without a schema library, and stays below 1.9 MB', async (main) => {
   const { code, sources } = await bundleCode(main);
   expect(packagesIn(sources)).not.toEqual(expect.arrayContaining([expect.stringMatching(/^(zod|pino|ajv)$/)]));
-  expect(code.length).toBeLessThan(1_850_000);
+  expect(code.length).toBeLessThan(1_900_000);
   expect(String(code).slice(0, 40)).toMatch(/^(#!.*\n)?'use strict';/);
 });
 

@@ -103,8 +103,6 @@ async function runEsbuild(
       plugins: [ptyPlugin, scriptHeaders, shortNames, wsClient],
       // Use the ES module build, which can be tree-shaken. This saves 33 KB.
       alias: { yaml: YAML_MODULES },
-      // Optional dependencies that don't exist on any supported host.
-      external: ['macos-temperature-sensor', 'osx-temperature-sensor'],
       define: {
         ...define,
         'process.env.WS_NO_BUFFER_UTIL': '"1"',
