@@ -51,7 +51,7 @@ longTest("a virtual machine's hardware facts agree with lscpu, lsblk and dmideco
   expect(hardware).toMatchObject({
     manufacturer: await dmi('system-manufacturer'),
     model: await dmi('system-product-name'),
-    serial: await dmi('system-serial-number'),
+    serial: (await dmi('system-serial-number')).replace('Not Specified', ''),
     chassis: await dmi('chassis-type'),
     bios: `${await dmi('bios-vendor')} ${await dmi('bios-version')}`,
     memoryModules: [{ size, type: field(module, 'Type') }],
