@@ -96,6 +96,18 @@ test('a rollback keeps a new directory that holds data, and its possible owners,
   expect([(await apply(OLD)).outcome, await host.list('/srv/app')]).toEqual(['ok', ['rows']]);
 });
 
+test('a rollback says if a later apply will delete the directory that it keeps', async () => {
+  await apply(OLD);
+  const { run } = await apply([
+    ...OLD,
+    { ...declare('directory', '/srv/app', { path: '/srv/app' }), remove: 'always' },
+  ]);
+  await host.writeFile('/srv/app/rows', { content: Buffer.from('500'), owner: 'root', group: 'root', mode: 0o600 });
+  expect((await apply([], run)).changes).toEqual(['keep /srv/app (it is not empty)']);
+  expect(JSON.stringify(site.controller.reports)).toContain('an apply that does not declare it will delete it');
+  expect(await host.list('/srv/app')).toEqual(['rows']);
+});
+
 test("a rollback removes a new directory that holds only the run's own files", async () => {
   await apply(OLD);
   const { run } = await apply(NEW);

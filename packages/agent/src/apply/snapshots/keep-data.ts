@@ -4,6 +4,8 @@ import type { BoundResource } from '../engine/bound.ts';
 import { formatKeepReason } from '../leftovers/removal-action.ts';
 import type { SnapshotRecord } from './record.ts';
 
+type Directory = SnapshotRecord['resource'];
+
 const MAX_LISTED = 3;
 
 /** Returns true for a user or group that the run created. */
@@ -20,7 +22,7 @@ const isNewDirectory = ({ resource, prior }: SnapshotRecord): boolean =>
 export function dataKeeper(
   records: readonly SnapshotRecord[],
 ): (record: SnapshotRecord, bound: BoundResource) => BoundResource {
-  const directories = records.filter(isNewDirectory).map(({ resource }) => resource.key);
+  const directories = records.filter(isNewDirectory).map(({ resource }) => resource);
   const created = new Set(records.flatMap(({ resource, there }) => (there ? [] : resource.key)));
   return (record, bound) => {
     const { instead, provider, resource } = bound;
@@ -28,7 +30,7 @@ export function dataKeeper(
     if (isNewAccount(record))
       return { ...bound, instead: { ...instead, whyKeep: (host) => whyOwner(host, directories) } };
     if (!isNewDirectory(record)) return bound;
-    const whyKeep = (host: Host) => whyDirectory(host, resource.key);
+    const whyKeep = (host: Host) => whyDirectory(host, record.resource);
     const affects = async (host: Host) => {
       const others = (await entriesOf(host, resource.key)).filter((name) => !created.has(`${resource.key}/${name}`));
       return others.length === 0
@@ -42,15 +44,19 @@ export function dataKeeper(
 const entriesOf = async (host: Host, path: string): Promise<readonly string[]> =>
   (await host.stat(path))?.type === 'directory' ? host.list(path) : [];
 
-async function whyDirectory(host: Host, path: string): Promise<string | undefined> {
-  if ((await host.stat(path))?.type === 'link') return formatKeepReason('it was replaced with a symbolic link');
-  return (await entriesOf(host, path)).length === 0 ? undefined : formatKeepReason('it is not empty');
+async function whyDirectory(host: Host, { key, remove }: Directory): Promise<string | undefined> {
+  if ((await host.stat(key))?.type === 'link') return formatKeepReason('it was replaced with a symbolic link');
+  if ((await entriesOf(host, key)).length === 0) return undefined;
+  return remove === 'always'
+    ? "it is not empty; an apply that does not declare it will delete it, because it has `remove: 'always'`"
+    : formatKeepReason('it is not empty');
 }
 
 /** The next account to be created would get the same ID, and with it the files. */
-async function whyOwner(host: Host, directories: readonly string[]): Promise<string | undefined> {
-  for (const path of directories) {
-    if ((await whyDirectory(host, path)) !== undefined) return formatKeepReason(`it may own files in ${path}`);
+async function whyOwner(host: Host, directories: readonly Directory[]): Promise<string | undefined> {
+  for (const directory of directories) {
+    if ((await whyDirectory(host, directory)) !== undefined)
+      return formatKeepReason(`it may own files in ${directory.key}`);
   }
   return undefined;
 }
