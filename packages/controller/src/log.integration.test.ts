@@ -6,7 +6,7 @@ const log = openLog();
 for (let i = 0; i < 500; i++) log.info('x'.repeat(500));
 setTimeout(() => console.log('alive'), 200);`;
 
-/** Node cannot open a terminal by itself. This one is closed after the first byte, or once the program is alive. */
+/** Node has no API to create a terminal. Python closes it after the first byte, or once the program is alive. */
 const ON_TERMINAL = `
 import os, pty, subprocess, sys
 reader, terminal = pty.openpty()

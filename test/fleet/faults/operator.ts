@@ -1,6 +1,7 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import type { CommandOptions } from '@rolecall/lab/command';
 import type { TrialCluster } from './cluster.ts';
+import type { Cluster } from './subject.ts';
 
 /** A command that takes longer counts as a run that never ends. */
 const COMMAND_MS = 20 * 60_000;
@@ -33,6 +34,14 @@ export function advisedCommands(output: string, hosts: readonly string[]): reado
   ];
 }
 
+/** Runs a command. If a half-finished apply makes it ask for a version, runs it again with the current site. */
+export async function runChoosingVersion({ fleet, site }: Cluster, words: readonly string[], options: CommandOptions) {
+  const result = await fleet.cli(words, options);
+  return result.stderr.includes('choose the version with --site')
+    ? fleet.cli([...words, '--site', site], options)
+    : result;
+}
+
 /** Uses Rolecall as a person would who knows nothing but what its messages say. */
 export class Operator {
   readonly #cluster: TrialCluster;
@@ -45,7 +54,10 @@ export class Operator {
 
   async run(words: readonly string[], options: CommandOptions = {}): Promise<Outcome> {
     this.#log(`controller ${words.join(' ')}`);
-    const { exitCode, stdout, stderr } = await this.#cluster.fleet.cli(words, { timeoutMs: COMMAND_MS, ...options });
+    const { exitCode, stdout, stderr } = await runChoosingVersion(this.#cluster, words, {
+      timeoutMs: COMMAND_MS,
+      ...options,
+    });
     const output = `${stderr}${stdout}`;
     this.#log(exitCode === 0 ? 'exit 0' : `exit ${exitCode}\n${output.split('\n').slice(-40).join('\n')}`);
     return { exitCode, output };

@@ -3,15 +3,17 @@ import { addArtifacts } from '../../harness/commands.ts';
 import { etcdClient } from '../../harness/etcd/client.ts';
 import { etcdctlOn } from '../../harness/etcd/fleet.ts';
 import { out } from '../../harness/fleet.ts';
+import { runChoosingVersion } from '../operator.ts';
 import { type Cluster, type Subject, siteText } from '../subject.ts';
 
 const GUARD_ADVICE = /controller replace (etcd@\S+) \(or, during an unfinished recipe, on (\S+): (\S+) rejoin\)/g;
 
 /** Does what `doctor` says about each member that stays down. */
-async function followDoctor({ fleet, shape }: Cluster): Promise<void> {
+async function followDoctor(cluster: Cluster): Promise<void> {
+  const { fleet, shape } = cluster;
   const { stdout } = await fleet.cli(['doctor']);
   for (const [, member = '', host = '', program = ''] of stdout.matchAll(GUARD_ADVICE)) {
-    const { exitCode, stderr } = await fleet.cli(['replace', member, '-y'], { timeoutMs: 600_000 });
+    const { exitCode, stderr } = await runChoosingVersion(cluster, ['replace', member, '-y'], { timeoutMs: 600_000 });
     if (stderr.includes('is unfinished')) await fleet.host(host).exec([program, 'rejoin'], { timeoutMs: 600_000 });
     else if (exitCode !== 0 && shape.members.includes(host)) throw new Error(`replace ${member} failed:\n${stderr}`);
   }

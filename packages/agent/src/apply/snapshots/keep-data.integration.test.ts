@@ -96,7 +96,7 @@ test('a rollback keeps a new directory that holds data, and its possible owners,
   expect([(await apply(OLD)).outcome, await host.list('/srv/app')]).toEqual(['ok', ['rows']]);
 });
 
-test('a rollback says if a later apply will delete the directory that it keeps', async () => {
+test('a rollback reports if a later apply will delete the directory that it keeps', async () => {
   await apply(OLD);
   const { run } = await apply([
     ...OLD,
