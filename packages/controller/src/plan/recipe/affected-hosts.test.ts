@@ -5,7 +5,7 @@ const hosts = ['a', 'b', 'c', 'd', 'e'].map((name) => name as never);
 const some = fc.subarray(hosts, { minLength: 1 });
 const anyHost = fc.constantFrom(...hosts);
 
-test('includes the departing host in everybody but not in afterwards, whether or not the site was edited', async () => {
+test('includes the departing host in `everybody` but not in `afterwards`, whether or not the site was edited', async () => {
   await fc.assert(
     fc.property(some, some, anyHost, fc.option(anyHost), (listed, applied, host, to) => {
       fc.pre(host !== to);
