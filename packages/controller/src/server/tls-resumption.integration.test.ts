@@ -1,17 +1,15 @@
+import { X509Certificate } from 'node:crypto';
 import { once } from 'node:events';
 import { connect, type TLSSocket } from 'node:tls';
+import { jest } from '@jest/globals';
 import { enrolled } from '../testing/live-agent.ts';
 import { type ClientCredentials, LiveController } from '../testing/live-controller.ts';
 
-/** Host certificates expire after a few seconds. */
-const HOST_MS = 3_000;
-
 let live: LiveController;
 beforeAll(async () => {
-  live = await LiveController.open({
-    lifetimes: { hostDays: HOST_MS / 86_400_000, serverDays: 100, lookMs: 600_000 },
-  });
+  live = await LiveController.open();
 });
+afterEach(() => jest.restoreAllMocks());
 afterAll(() => live.close());
 
 /** Opens a real TLS connection, either with a certificate or with only an earlier session. */
@@ -29,13 +27,11 @@ async function exchange(socket: TLSSocket, text: string): Promise<string> {
   let response = '';
   socket.on('data', (chunk: Buffer) => {
     response += chunk.toString('latin1');
+    // The controller keeps an accepted websocket open.
+    if (response.includes('101 Switching Protocols')) socket.destroy();
   });
   socket.write(text);
-  const closed = once(socket, 'close');
-  // An accepted websocket stays silent until the agent sends something.
-  const timer = setTimeout(() => socket.destroy(), 700);
-  await closed;
-  clearTimeout(timer);
+  await once(socket, 'close');
   return response;
 }
 
@@ -60,11 +56,12 @@ async function resumed(session: Buffer, text: string): Promise<string> {
 }
 
 test('a resumed session identifies the same host, until its certificate expires', async () => {
-  const ticket = await ticketOf(await enrolled(live, 'a'));
+  const credentials = await enrolled(live, 'a');
+  const ticket = await ticketOf(credentials);
   expect(await resumed(ticket, CERTIFICATE_REQUEST)).toContain('"host":"a"');
   expect(await resumed(ticket, UPGRADE_REQUEST)).toContain('101 Switching Protocols');
-  await new Promise((resolve) => setTimeout(resolve, HOST_MS));
-  // TLS alone would accept the session for several more minutes.
+  // TLS does not check the certificate of a resumed session, so the controller must.
+  jest.spyOn(Date, 'now').mockReturnValue(new X509Certificate(credentials.cert).validToDate.getTime() + 1);
   expect(await resumed(ticket, CERTIFICATE_REQUEST)).toMatch(/403 Forbidden[\s\S]*the certificate has expired/);
   expect(await resumed(ticket, UPGRADE_REQUEST)).toMatch(/403 Refused[\s\S]*the certificate has expired/);
 });
