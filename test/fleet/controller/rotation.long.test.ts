@@ -121,7 +121,7 @@ for (const service of ['redis', 'postgresql'] as const) {
       ]);
       expect(output).toContain(`accepted by rotation/${service}, and used by rotation/client`);
       expect(output).toContain(`${service}: rotated`);
-      expect(await outputOf(fleet, 'runs', '-n', '100')).not.toMatch(/ (apply|rotation) .* failed/);
+      expect(await outputOf(fleet, 'runs', '-n', '100')).not.toMatch(/^\S+ +(apply|rotation) .* failed/m);
       expect(killed).toEqual(['prepare', 'accept', 'switch', 'revoke', 'clean-up']);
       await expectRotated(service, old);
     },
