@@ -70,9 +70,15 @@ export class AgentUpgrades {
     for (let next = 0; next < connected.length && !caller.signal.aborted;) {
       const batch = connected.slice(next, next + (next === 0 ? 1 : wave));
       next += batch.length;
-      const outcomes = await Promise.all(batch.map((host) => this.#upgrade(host, script, bundle, caller)));
-      yield* outcomes;
-      if (outcomes.every(({ is }) => is === 'upgraded' || is === 'current')) continue;
+      const pending = new Map(batch.map((host) => [host, this.#upgrade(host, script, bundle, caller)]));
+      let hasFailed = false;
+      while (pending.size > 0) {
+        const outcome = await Promise.race(pending.values());
+        pending.delete(outcome.host);
+        hasFailed ||= outcome.is !== 'upgraded' && outcome.is !== 'current';
+        yield outcome;
+      }
+      if (!hasFailed) continue;
       if (next < connected.length) yield { is: 'stopped', left: connected.length - next };
       return;
     }
