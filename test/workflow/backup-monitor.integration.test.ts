@@ -98,7 +98,7 @@ test('copies on the host do not count, and a first backup that is not due only w
   await runAt(firstDue + HOUR_MS / 2);
   const { backups, uses } = await list();
   expect(backups).toMatchObject([{ id: 'monday', storage: 'host', members: ['staging-1'] }]);
-  expect(examineBackups(uses)).toMatchObject({
+  expect(examineBackups({ backups, uses })).toMatchObject({
     findings: [],
     warnings: [{ what: expect.stringContaining('only copies') }],
   });
@@ -117,9 +117,9 @@ test('a backup that hangs becomes late, and each late or failed backup is announ
   const headers = { authorization: `Bearer ${fleet.controller.operator}` };
   const { text } = await fleet.controller.ask('GET', '/metrics', { headers });
   expect(text).toContain('rolecall_backup_problems{site="shop",use="ledger",kind="late"} 1');
-  const { uses } = await list();
-  expect(examineBackups(uses).findings).toMatchObject([{ what: expect.stringContaining('is late') }]);
-  expect(examineBackups(uses.map((use) => ({ ...use, configured: false }))).findings).toEqual([]);
+  const { backups, uses } = await list();
+  expect(examineBackups({ backups, uses }).findings).toMatchObject([{ what: expect.stringContaining('is late') }]);
+  expect(examineBackups({ backups, uses: uses.map((use) => ({ ...use, configured: false })) }).findings).toEqual([]);
 
   await runAt(now + HOUR_MS);
   await runAt(now + HOUR_MS);

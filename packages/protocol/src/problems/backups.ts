@@ -1,12 +1,23 @@
-import type { BackupProblem, BackupStatus } from '../api/backups.ts';
+import type { BackupList, BackupProblem, BackupRow, BackupStatus } from '../api/backups.ts';
 import { CONTROLLER_USE, SET_RECOVERY_KEY } from '../backups/settings.ts';
 import { readable } from '../diagnostic.ts';
 import { PROGRAMS_DIRECTORY } from '../host-programs.ts';
+import { quoteIfNeeded, shellLine } from '../shell-quote.ts';
 import type { Finding, MinorFinding } from './finding.ts';
 
 const ACCESS = 'give the controller access to the repository, or reconnect the hosts';
 
-const adviceFor = ({ use, configured }: BackupStatus): Readonly<Record<BackupProblem['kind'], string>> => ({
+function howToDelete(backup: BackupRow | undefined): string {
+  if (backup?.storage === 'repository')
+    return `run on a member: ${shellLine([`/usr/local/lib/rolecall/backups-${backup.use}`, 'delete', backup.id])}`;
+  if (backup?.storage === 'controller') return `run: controller artifacts prune --release ${quoteIfNeeded(backup.id)}`;
+  return "release it with the command in its timer's journal on the host";
+}
+
+const adviceFor = (
+  { use, configured }: BackupStatus,
+  backup?: BackupRow,
+): Readonly<Record<BackupProblem['kind'], string>> => ({
   unknown: ACCESS,
   stale: ACCESS,
   late: `check controller backups ${use}, then run: controller backup ${use}`,
@@ -14,7 +25,7 @@ const adviceFor = ({ use, configured }: BackupStatus): Readonly<Record<BackupPro
   'drill-failed': 'fix the cause, then repeat the drill',
   missing: configured ? `controller backup ${use}` : 'set `backups` in the site, or `backups: false` if it needs none',
   warnings: "read them in the run's log, or on the host with: journalctl -u 'backups-*'",
-  held: "if data is missing, restore that backup. Otherwise delete it: with the command that its backup printed, or on the controller's disk with the --release option of `controller artifacts prune`",
+  held: `if data is missing, restore that backup. Otherwise, ${howToDelete(backup)}`,
   retention: 'fix the cause; the next backup tries again',
   unreadable: 'upgrade the controller if a newer release wrote them; otherwise repair or delete them',
   foreign:
@@ -37,14 +48,15 @@ const controllerAdvice = ({ configured }: BackupStatus): Partial<ReturnType<type
 });
 
 /** Only `findings` change the exit code, so that a site without `backups` does not start to fail a check. */
-export function examineBackups(uses: readonly BackupStatus[]): {
+export function examineBackups({ backups, uses }: BackupList): {
   readonly findings: readonly Finding[];
   readonly warnings: readonly MinorFinding[];
 } {
   const findings: Finding[] = [];
   const warnings: MinorFinding[] = [];
   for (const status of uses) {
-    for (const { kind, message } of status.problems) {
+    for (const { kind, message, backup } of status.problems) {
+      const row = backups.find(({ site, use, id }) => id === backup && site === status.site && use === status.use);
       // A first backup that does not arrive is reported as late.
       const isMinor =
         !status.configured ||
@@ -52,7 +64,7 @@ export function examineBackups(uses: readonly BackupStatus[]): {
         (kind === 'missing' && status.schedule !== null);
       const finding = {
         what: `${status.site}/${status.use}: ${readable(message)}`,
-        todo: (status.use === CONTROLLER_USE && controllerAdvice(status)[kind]) || adviceFor(status)[kind],
+        todo: (status.use === CONTROLLER_USE && controllerAdvice(status)[kind]) || adviceFor(status, row)[kind],
         page: '/backups',
       };
       if (isMinor) warnings.push({ ...finding, code: 'backup_needs_attention', subject: 'backups' });

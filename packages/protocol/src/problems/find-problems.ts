@@ -60,7 +60,7 @@ export async function findProblems(api: ProblemSource, backups: Input<'backups.l
   // Must follow the start guard query, which makes each agent report the state of its disk.
   const hosts = await api.call('hosts.list', {});
   const now = Date.now();
-  const ofBackups = examineBackups(backupList?.uses ?? []);
+  const ofBackups = examineBackups(backupList ?? { backups: [], uses: [] });
   const ofFacts = examineFactGaps(gaps);
   return {
     findings: [
