@@ -22,7 +22,7 @@ export async function confirm(
   if (process.stdin.isTTY !== true) {
     throw new ControllerError(
       'not_confirmed',
-      `${action} needs confirmation before it ${NO_TERMINAL_MESSAGES[action].before}, but no terminal is available`,
+      `this command needs confirmation before it ${NO_TERMINAL_MESSAGES[action].before}, but no terminal is available`,
       { hint: NO_TERMINAL_MESSAGES[action].hint },
     );
   }
