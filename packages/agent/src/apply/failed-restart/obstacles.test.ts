@@ -28,6 +28,7 @@ test.each([
   ['a changed upstream', edited('proxy_pass http://a;', 'proxy_pass http://b;')],
   ['a data path that only gains a comma', edited('{\n"data": ["/a"]\n}', '{\n"data": ["/a"],\n"size": 1\n}')],
   ['broken JSON next to a data path', edited('{\n"data": "/a"\n}', '{\n"data": "/a",\n"size": lots\n}')],
+  ['the same in a file with CRLF', edited('data: "/a"\r\n', 'data: "/a",\r\nsize: 1\r\n')],
   ['a change next to a password', edited('{ "password": "old" }', '{ "password": "old", "size": "lots" }')],
   ['the same data paths', { service: serviceWith({ unlessChanged: ['/a'] }) }],
   ['a take-over', { previous: undefined }],
