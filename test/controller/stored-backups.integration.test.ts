@@ -18,6 +18,7 @@ import { commit } from '../../packages/controller/src/store/core/commit.ts';
 import { lastBackup } from '../../packages/controller/src/store/last-backup.ts';
 import { openSqlite } from '../../packages/controller/src/store/sqlite/engine.ts';
 import { LiveController } from '../../packages/controller/src/testing/live-controller.ts';
+import { examineBackups } from '../../packages/protocol/src/problems/backups.ts';
 
 const BIN = join(import.meta.dirname, '../../packages/controller/bin/controller.js');
 
@@ -106,4 +107,21 @@ test('pruning holds the last backup before a worse one, until it is released', a
   }
   await cli('artifacts', 'prune', '--yes', '--release', 'today');
   expect(await versions()).not.toContain('today');
+});
+
+test("doctor's command for a held backup removes no other backup", async () => {
+  for (const [day, size] of [100, 101, 1, 2].entries()) {
+    const stored = await upload('ledger.backup', 'x'.repeat(size));
+    const added = Date.now() - (30 - day) * 86_400_000;
+    const fromHost = addArtifact({ ...stored, version: `day-${day}`, added, operator: 'host a' });
+    await live.inStore((database) => commit(database, removeArtifact(stored.sha256), fromHost));
+  }
+  const use = { site: 'shop', use: 'ledger' };
+  const { findings } = examineBackups({
+    backups: [{ ...use, id: 'day-1', storage: 'controller' }],
+    uses: [{ ...use, configured: true, problems: [{ kind: 'held', message: 'it is held', backup: 'day-1' }] }],
+  } as never);
+  await cli(...(findings[0]?.todo.split('run: controller ')[1] ?? '').split(' '), '--yes');
+  const { artifacts } = await live.call<Output<'artifacts.list'>>('artifacts.list', {});
+  expect(artifacts.map(({ version }) => version)).toEqual(['day-0', 'day-2', 'day-3']);
 });

@@ -7,11 +7,15 @@ import type { Finding, MinorFinding } from './finding.ts';
 
 const ACCESS = 'give the controller access to the repository, or reconnect the hosts';
 
-function howToDelete(backup: BackupRow | undefined): string {
-  if (backup?.storage === 'repository')
-    return `run on a member: ${shellLine([`/usr/local/lib/rolecall/backups-${backup.use}`, 'delete', backup.id])}`;
-  if (backup?.storage === 'controller') return `run: controller artifacts prune --release ${quoteIfNeeded(backup.id)}`;
-  return "release it with the command in its timer's journal on the host";
+/** Deleting a held backup too early only moves the hold to the one before it. */
+function howToRelease(backup: BackupRow | undefined): string {
+  if (backup === undefined || backup.storage === 'host')
+    return 'wait until it is due to expire. Doctor then prints the command that releases it';
+  const when = 'once the backups before it have expired';
+  // By default, pruning would also remove every other backup that is older than a week.
+  if (backup.storage === 'controller')
+    return `${when}, run: controller artifacts prune --older-than 3660d --release ${quoteIfNeeded(backup.id)}`;
+  return `${when}, run on a member: ${shellLine([`/usr/local/lib/rolecall/backups-${backup.use}`, 'delete', backup.id])}`;
 }
 
 const adviceFor = (
@@ -25,7 +29,7 @@ const adviceFor = (
   'drill-failed': 'fix the cause, then repeat the drill',
   missing: configured ? `controller backup ${use}` : 'set `backups` in the site, or `backups: false` if it needs none',
   warnings: "read them in the run's log, or on the host with: journalctl -u 'backups-*'",
-  held: `if data is missing, restore that backup. Otherwise, ${howToDelete(backup)}`,
+  held: `if data is missing, restore that backup. Otherwise, ${howToRelease(backup)}`,
   retention: 'fix the cause; the next backup tries again',
   unreadable: 'upgrade the controller if a newer release wrote them; otherwise repair or delete them',
   foreign:
