@@ -1,8 +1,7 @@
 import { hash } from 'node:crypto';
-import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { RunRow } from '@rolecall/protocol';
-import { connect } from '../../../packages/cli/src/client/client.ts';
+import { apiClient } from '../harness/api-client.ts';
 import { apply, failToApply, longTest, outputOf, runIn, set } from '../harness/commands.ts';
 import { type Fleet, out, startFleet, until } from '../harness/fleet.ts';
 import { offerPackages, REPOSITORY } from '../kinds/tiny-packages.ts';
@@ -62,9 +61,7 @@ beforeAll(async () => {
 afterAll(() => fleet?.remove(), 120_000);
 
 async function untilPrepared(count: number): Promise<void> {
-  const { data } = fleet.controller;
-  const token = readFileSync(join(data, 'operator.token'), 'utf8').trim();
-  const client = connect({ by: 'socket', path: join(data, 'control.sock'), token });
+  const client = apiClient(fleet.controller);
   const running = (): Promise<RunRow[]> => client.call('runs.list', { limit: 1, mode: 'apply', outcome: 'running' });
   await until('the apply is running', async () => (await running()).length > 0);
   const [{ run }] = (await running()) as [RunRow];

@@ -1,8 +1,7 @@
-import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Rotation, RunRow } from '@rolecall/protocol';
-import { connect } from '../../../packages/cli/src/client/client.ts';
+import { apiClient } from '../harness/api-client.ts';
 import { apply, failureOf, LONG_MS, longTest, outputOf, succeed } from '../harness/commands.ts';
 import { type Fleet, out, startFleet, until } from '../harness/fleet.ts';
 
@@ -53,12 +52,7 @@ async function expectRotated(service: Service, old: string): Promise<void> {
 
 /** Kills the controller once in each phase: during the phase's apply, if that lasts long enough to be seen. */
 async function killInEachPhase(name: string): Promise<readonly string[]> {
-  const { data } = fleet.controller;
-  const client = connect({
-    by: 'socket',
-    path: join(data, 'control.sock'),
-    token: readFileSync(join(data, 'operator.token'), 'utf8').trim(),
-  });
+  const client = apiClient(fleet.controller);
   const killed: string[] = [];
   for (; ; await sleep(20)) {
     const rotation: Rotation | undefined = (await client.call('rotations.list', {})).find((row) => row.name === name);

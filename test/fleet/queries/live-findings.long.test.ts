@@ -1,5 +1,6 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { apiClient } from '../harness/api-client.ts';
 import { apply, succeed } from '../harness/commands.ts';
 import { type Fleet, out, startFleet, until } from '../harness/fleet.ts';
 
@@ -81,9 +82,9 @@ test('a service that is stopped while dpkg is locked is started only afterwards'
 test('an edit during a freeze is reported with the logged-in user, and is not repaired', async () => {
   const host = fleet.host('frozen');
   await out(host, 'sh', '-ec', EDIT_OVER_SSH);
-  await until('the repair is refused', async () =>
-    /Cannot repair the drift on frozen.*sale/.test(fleet.controller.log()),
-  );
+  const held = () => apiClient(fleet.controller).call('sites.held', {});
+  await until('the repair is held', async () => (await held()).length > 0);
+  expect(await held()).toMatchObject([{ cause: 'repair', why: expect.stringContaining('sale'), needsOperator: false }]);
   expect((await drift()).drifted).toContainEqual(
     expect.objectContaining({ host: 'frozen', edit: expect.objectContaining({ users: ['root'] }) }),
   );
