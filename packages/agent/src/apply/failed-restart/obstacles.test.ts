@@ -47,6 +47,7 @@ test.each([
   ['the secret db was changed', { catalog: { secrets: [{ name: 'db', version: 3 }] } }],
   ['a credential in /etc/db.conf', edited('login old', 'login hunter22')],
   ['a credential in /etc/db.conf', edited('ADMIN_PASSWORD=old', '')],
+  ['a credential in /etc/db.conf', edited('PASSWORD=old\n', 'PASSWORD=old\r\n')],
   ['a credential in /etc/db.conf', edited('SECRET_KEY_BASE=old', 'SECRET_KEY_BASE=new')],
   ['a data path in /etc/db.conf', edited('', '"data-root": "/mnt/new"')],
   ['a data path in /etc/db.conf', edited('PGDATA=/mnt/old', '')],

@@ -23,7 +23,11 @@ async function textsIn(host: Host, paths: Paths): Promise<readonly string[]> {
 }
 
 /** The last item of a list gains a comma when another is appended. */
-const textLines = (text: string): readonly string[] => text.split(/,?\r?\n/).filter((line) => !COMMENT.test(line));
+const textLines = (text: string): readonly string[] =>
+  text
+    .replace(/,(?=\r?\n)/g, '')
+    .split('\n')
+    .filter((line) => !COMMENT.test(line));
 
 function memberLines(value: unknown, path: readonly string[]): readonly string[] {
   if (Array.isArray(value))
