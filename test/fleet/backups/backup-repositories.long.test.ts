@@ -130,7 +130,7 @@ longTest('staging restores with read-only credentials, and leaves the bucket as 
   expect(await postgresql.count(fleet, STAGING)).toEqual(postgresql.filled);
   expect(await sql(fleet, 'staging-1', 'show archive_mode')).toBe('off');
   expect(outputs.join('\n')).not.toMatch(/adopt|will fail|not archived/i);
-  expect(await failureOf(fleet, 'backup', 'ledger', '--site', path, '-y')).toContain('--to controller');
+  expect(await failureOf(fleet, 'backup', 'ledger', '--site', path, '-y')).toContain('a `repository` of its own');
   await expect(out(fleet.host('staging-1'), '/usr/local/lib/rolecall/backups-ledger', 'adopt')).rejects.toThrow(
     'only reads',
   );
