@@ -80,7 +80,9 @@ test('a single member with a blank data disk does not bootstrap a new cluster, a
   using current = await siteOf({ mode: 'NONE' });
   const planned = await fleet.cli(['plan', current.path]);
   expect(planned.exitCode).not.toBe(0);
-  expect(planned.stdout + planned.stderr).toMatch(/move everything in \/var\/lib\/cassandra away, .* restore a backup/);
+  expect(planned.stdout + planned.stderr).toContain(
+    'move everything in /var/lib/cassandra away, except links and mount points, and restore a backup',
+  );
 
   await shell(`mkdir /root/former; mv ${DATA}/* /root/former`);
   using site = await siteOf();
