@@ -51,7 +51,8 @@ test('deletes old copies, and reports the others with their holds', () => {
 test.each([
   ['fails', 'exit 3', 3, ['c1']],
   ['creates nothing', 'true', 1, ['c1']],
-  ['is stopped', 'kill $PPID', 143, ['c1']],
+  // The command must still be running, or Node.js may report its exit before the signal.
+  ['is stopped', 'kill $PPID; exec sleep 60', 143, ['c1']],
   ['fails before it writes the manifest', 'echo data >copies/c2; exit 3', 3, ['c2', 'c1']],
   ['fails after it has finished its copy', `${copy('c2')}; exit 3`, 3, ['c2']],
 ])('reports a command that %s until the same timer succeeds', (_, script, status, remaining) => {
