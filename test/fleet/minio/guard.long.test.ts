@@ -26,7 +26,8 @@ const whileStopped = (host: LabHost, script: string) => out(host, 'sh', '-c', `s
 
 async function powerCut(hosts: readonly LabHost[]): Promise<void> {
   await Promise.all(hosts.map((host) => host.kill()));
-  await Promise.all(hosts.map((host) => host.start()));
+  // A server that the guard has admitted waits for a quorum, and holds up the boot for five minutes without one.
+  await Promise.all(hosts.map((host) => host.start({ untilActive: 'rolecall-agent' })));
 }
 
 const untilRefused = (host: LabHost, reason: RegExp): Promise<void> =>

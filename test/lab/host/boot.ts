@@ -21,16 +21,31 @@ import { execInside } from './exec.ts';
 import { killHost } from './halt.ts';
 import { sharedMounts } from './shared.ts';
 
+export interface BootOptions {
+  /** Waits only for this unit, because another one may hold up the boot. Virtual machines always wait for all. */
+  readonly untilActive?: string;
+}
+
 /** Boots the host unless it is running. Resolves once systemd has finished starting and the host has its address. */
-export async function bootHost(host: HostPlace): Promise<void> {
+export async function bootHost(host: HostPlace, { untilActive }: BootOptions = {}): Promise<void> {
   // A virtual machine that is running may be in the middle of a reboot.
   if (leaderOf(host)) return host.vm ? waitForVm(host) : undefined;
   // Clean up after a shutdown or reboot from inside the host. systemd-nspawn may still be exiting.
   await killHost(host);
   if (host.vm) return startVm(host);
   await startContainer(host, { bridge: bridgeOf(host.lab), options: sharedMounts(host.lab) });
-  await waitUntilUp(host, () => hasBooted((argv) => execInside(host, argv), addressOfHost(host)));
+  await waitUntilUp(host, () =>
+    untilActive === undefined
+      ? hasBooted((argv) => execInside(host, argv), addressOfHost(host))
+      : isActive(host, untilActive),
+  );
 }
+
+const isActive = (host: HostPlace, unit: string): Promise<boolean> =>
+  execInside(host, ['systemctl', 'is-active', '--quiet', unit]).then(
+    ({ exitCode }) => exitCode === 0,
+    () => false,
+  );
 
 async function startVm(host: HostPlace): Promise<void> {
   const supervisor = startDetached(host, await prepareVm(host), filesOf(host).console);

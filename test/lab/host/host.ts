@@ -3,7 +3,7 @@ import { LabError, leaderOf, renewDisk } from '@rolecall/lab';
 import type { CommandOptions, CommandResult } from '@rolecall/lab/command';
 import { cutTraffic, healTraffic, losePackets } from '../network/faults.ts';
 import { addressOfHost } from '../network/subnet.ts';
-import { bootHost } from './boot.ts';
+import { type BootOptions, bootHost } from './boot.ts';
 import { execInside } from './exec.ts';
 import { copyInside, readFileInside, writeFileInside } from './files.ts';
 import { firstFiles } from './first-files.ts';
@@ -25,7 +25,7 @@ export interface LabHost {
    */
   exec(argv: readonly string[], options?: CommandOptions): Promise<CommandResult>;
   /** Boots the host with its existing disk, unless it is running. Also waits for a rebooting VM to come back. */
-  start(): Promise<void>;
+  start(options?: BootOptions): Promise<void>;
   /** Shuts the host down cleanly. */
   stop(): Promise<void>;
   /**
@@ -56,7 +56,7 @@ export function handleOf(host: HostPlace): LabHost {
     address: addressOfHost(host),
     isRunning: () => leaderOf(host) !== undefined,
     exec: (argv, options) => execInside(host, argv, options),
-    start: () => bootHost(host),
+    start: (options) => bootHost(host, options),
     stop: () => stopHost(host),
     kill: () => killHost(host),
     rebuild: async () => {
