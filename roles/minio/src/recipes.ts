@@ -17,8 +17,11 @@ import { ACCOUNT, MEMBER } from './paths.ts';
 import { poolsOf } from './pools.ts';
 import { type Decision, RESTORE_STEPS } from './topology.ts';
 
-/** Covers waiting for both quorums and querying each server. */
-const HEALTH_TIMEOUT_MS = 30_000;
+/**
+ * Each quorum check takes up to 5 seconds. Until MinIO notices that a host has died, each of the four parts of its
+ * report can take 10 more (`getServerInfo` in cmd/admin-handlers.go).
+ */
+const HEALTH_TIMEOUT_MS = 60_000;
 /**
  * A scan covers at most 1,000 objects per second, because MinIO buffers that many results and mc fetches them once a
  * second.
