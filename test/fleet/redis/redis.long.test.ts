@@ -202,10 +202,13 @@ test('grows to five, hands over with minReplicas 3 without refusing writes, and 
   expect(await redis.counts(all)).toEqual(all.map(() => '3 4 4'));
   nothingChanged(await tryToApply(fleet, exampleWith(hosts, five, minReplicas)));
 
-  const args = ['/usr/local/lib/rolecall/redis-member', 'hand-over', fleet.host('db-5').address];
+  // The apply has handed over too, and the sentinels may have chosen one of the new members.
+  const primary = await redis.primary();
+  const successor = fleet.host(primary === 'db-5' ? 'db-4' : 'db-5');
+  const args = ['/usr/local/lib/rolecall/redis-member', 'hand-over', successor.address];
   using client = redis.client();
   using load = writeAndRead(client, 'five:');
-  await out(fleet.host(await redis.primary()), ...args);
+  await out(fleet.host(primary), ...args);
   // No write may be refused while the new primary is still waiting for `minReplicas` replicas.
   expect(await load.stop()).toMatchObject({ failed: [] });
   using without = changedSite(EXAMPLE, hosts);
@@ -214,7 +217,7 @@ test('grows to five, hands over with minReplicas 3 without refusing writes, and 
     1,
     expect.stringMatching(/primary .*not one of this cluster's hosts.*hand-over/),
   ]);
-  await out(fleet.host('db-5'), ...args.slice(0, 2), fleet.host('db-1').address);
+  await out(successor, ...args.slice(0, 2), fleet.host('db-1').address);
   // The member that handed over learns of it first. On a busy machine, the others may lag.
   await until('all sentinels name db-1', async () => {
     const named = await Promise.all(all.map((host) => redis.primary(host)));
