@@ -185,7 +185,11 @@ test(
       1,
       expect.stringMatching(/has no data on kv-1, kv-2, kv-3.*controller restore/),
     ]);
-    expect(await outputOf(etcd.fleet, 'restore', 'etcd', '--from', 'etcd.db', '-y')).toContain(
+    const restore = ['restore', 'etcd', '--from', 'etcd.db', '-y'];
+    expect(await run(...restore)).toEqual([4, expect.stringContaining('Raise `quota`, and restore again.')]);
+    site[Symbol.dispose]();
+    site = etcd.site(["quota: '2GiB'", "quota: '32MiB'"]);
+    expect(await outputOf(etcd.fleet, ...restore, '--site', site.path)).toContain(
       "3 of 3 members match the snapshot's hash",
     );
     await expectAllKeys();

@@ -117,6 +117,7 @@ rejoin() {
   [ -n "$others" ] || die "$name is the only member, so it cannot rejoin. Restore a backup."
   if responds; then
     finalize_config
+    label
     echo "$name is a working member."
     return
   fi
@@ -126,6 +127,7 @@ rejoin() {
   join rejoin
   timeout 21600 systemctl start etcd
   finalize_config
+  label
   echo "$name has rejoined the cluster."
 }
 
