@@ -45,7 +45,7 @@ export async function injectFaultsInTurn({ controller, host }: Fleet, down: Down
 }
 
 /** Kills a host or the controller, and starts it again after `ms` milliseconds. */
-export async function downFor(target: Pick<LabHost, 'kill' | 'start'>, ms: number): Promise<void> {
+export async function downFor(target: { kill(): Promise<void>; start(): Promise<void> }, ms: number): Promise<void> {
   await target.kill();
   await pause(ms);
   await target.start();
