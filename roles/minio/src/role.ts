@@ -111,6 +111,7 @@ export const minio = defineRole({
     pools: () => ask.file(POOLS, { parse: readPools }),
     deployments: askDeployments,
     conditions: askConditions,
+    unit: () => ask.unit('minio.service', { parse: ({ active }) => active }),
     startedPools: () => ask.file(STARTED_POOLS, { parse: ({ content }) => Number(content) || undefined }),
     release: askRelease,
     oldReleases: askOldReleases,

@@ -27,11 +27,15 @@ const cargohold = (hosts = HOSTS) => plainS3Client(fleet, hosts, 'assets', CARGO
 const oldServers = (property: string) =>
   Promise.all(fleet.lab.hosts.map((host) => out(host, 'systemctl', 'show', '-P', property, ...OLD_UNITS)));
 
-async function writeWhile(shouldContinue: () => boolean): Promise<void> {
+async function writeWhile(shouldContinue: () => boolean, { toleratedError = '' } = {}): Promise<void> {
   using client = cargohold();
   while (shouldContinue()) {
-    await client.put(`v3/${written}`, contentOf(written));
-    written += 1;
+    try {
+      await client.put(`v3/${written}`, contentOf(written));
+      written += 1;
+    } catch (error) {
+      if (!String(error).includes(`<Code>${toleratedError}</Code>`)) throw error;
+    }
     await new Promise((resolve) => setTimeout(resolve, 100));
   }
 }
@@ -101,7 +105,8 @@ test(
     const applied = apply(fleet, SITE).finally(() => {
       isApplying = false;
     });
-    await Promise.all([applied, writeWhile(() => isApplying)]);
+    // A server that cannot read a service account yet reports it as unknown (`LoadUser` in MinIO's cmd/iam-store.go).
+    await Promise.all([applied, writeWhile(() => isApplying, { toleratedError: 'InvalidAccessKeyId' })]);
     for (const host of HOSTS) await expectAllObjects(cargohold([host]));
     await succeed(fleet, ['plan', SITE, '--detailed-exitcode']);
   },

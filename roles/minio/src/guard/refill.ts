@@ -33,6 +33,8 @@ interface Drive {
 
 interface Surveyed extends Pick<Observed, 'startedPools'> {
   readonly conditions: Answers<readonly string[]>;
+  /** The state of the server's unit. */
+  readonly unit: Answers<string>;
 }
 
 /** Queries a host for the condition of each of its drives. */
@@ -77,7 +79,8 @@ function refuseLostSet(pool: number, drives: readonly Drive[], parity: number): 
 
 /**
  * Returns the hosts that may start with incomplete drives, each with the conditions of its drives. Unlike a member, a
- * plan can also count the drives of servers that are down.
+ * plan can also count the drives of servers that are down. A running server is omitted: it needs no permission, and its
+ * drives may finish healing between the plan and the apply.
  * @throws RoleError if an erasure set has more incomplete drives than its parity, because MinIO would delete its objects
  */
 export function decideRefills(
@@ -94,8 +97,11 @@ export function decideRefills(
     const mayStart = allowDataLoss || incomplete.length + unknown.length <= parity;
     for (const { host } of incomplete) (mayStart ? damaged : uncertain).add(host);
   }
+  const units = new Map(valuesByHost(answers.unit));
   return Object.fromEntries(
-    valuesByHost(answers.conditions).filter(([host]) => damaged.has(host) && !uncertain.has(host)),
+    valuesByHost(answers.conditions).filter(
+      ([host]) => damaged.has(host) && !uncertain.has(host) && units.get(host) !== 'active',
+    ),
   );
 }
 
