@@ -66,7 +66,7 @@ async function observe({ host }: Server): Promise<Observation> {
 
 export const subject: Subject = {
   schema: params,
-  required: {},
+  required: { password: secret('password') },
   transitions: {
     maxMemory: { ...server('300MiB', '400MiB', 'maxmemory'), kept: /keep their current value \(400 MiB\)/ },
     maxMemoryPolicy: server('volatile-lru', 'allkeys-lfu', 'maxmemory-policy'),
