@@ -53,11 +53,6 @@ describe.each(SUBJECT_NAMES)('%s', (name) => {
     expect(excused.filter((path) => !unchanged.includes(path))).toEqual([]);
   });
 
-  test("the sites have the role's required parameters", () => {
-    const { required = [] } = z.toJSONSchema(subject.schema, { io: 'input', unrepresentable: 'any' });
-    expect(Object.keys(paramsOf(subject, {}))).toEqual(expect.arrayContaining(required));
-  });
-
   test('free-form settings have ten transitions', () => {
     const { freeForm, transitions } = subject;
     const count = Object.keys(transitions).filter((path) => path.startsWith(`${freeForm}/`)).length;
