@@ -127,6 +127,7 @@ function resources({
     ...packaging.resources(host, params),
     ...(params.metrics && !isDrill(given) ? [pkg(EXPORTER, { start: false })] : []),
     ...memberProgram(host, peers, params),
+    packaging.configFolder(engine),
     requireVersion(engine, decided, packaging),
   ];
   if (isDrill(given)) return tools;
