@@ -27,14 +27,16 @@ const cargohold = (hosts = HOSTS) => plainS3Client(fleet, hosts, 'assets', CARGO
 const oldServers = (property: string) =>
   Promise.all(fleet.lab.hosts.map((host) => out(host, 'systemctl', 'show', '-P', property, ...OLD_UNITS)));
 
-async function writeWhile(shouldContinue: () => boolean, { toleratedError = '' } = {}): Promise<void> {
+/** A starting server that cannot read a service account yet reports it as unknown (`LoadUser` in cmd/iam-store.go). */
+async function writeWhile(shouldContinue: () => boolean, { maxRejections = 0 } = {}): Promise<void> {
   using client = cargohold();
+  let rejections = 0;
   while (shouldContinue()) {
     try {
       await client.put(`v3/${written}`, contentOf(written));
       written += 1;
     } catch (error) {
-      if (!String(error).includes(`<Code>${toleratedError}</Code>`)) throw error;
+      if (!String(error).includes('InvalidAccessKeyId') || ++rejections > maxRejections) throw error;
     }
     await new Promise((resolve) => setTimeout(resolve, 100));
   }
@@ -105,8 +107,7 @@ test(
     const applied = apply(fleet, SITE).finally(() => {
       isApplying = false;
     });
-    // A server that cannot read a service account yet reports it as unknown (`LoadUser` in MinIO's cmd/iam-store.go).
-    await Promise.all([applied, writeWhile(() => isApplying, { toleratedError: 'InvalidAccessKeyId' })]);
+    await Promise.all([applied, writeWhile(() => isApplying, { maxRejections: 20 })]);
     for (const host of HOSTS) await expectAllObjects(cargohold([host]));
     await succeed(fleet, ['plan', SITE, '--detailed-exitcode']);
   },
