@@ -9,7 +9,7 @@
 #   take-part take-over      adopts the data of another installation of etcd
 #   take-part restore FILE   creates a single-member cluster from a snapshot
 #   settled, settle          checks that the member votes and cannot bootstrap again; gets it into that state
-#   rejoin                   runs take-part rejoin, start and settle, for manual use
+#   rejoin                   runs take-part rejoin, start, settle and label, for manual use
 #   take-out NAME PEER [working]   removes another member
 #   retire                   stops a removed member and moves its data aside
 #   follows, step-down       checks that another member is the leader; transfers leadership

@@ -79,7 +79,7 @@ function refuseLostSet(pool: number, drives: readonly Drive[], parity: number): 
 
 /**
  * Returns the hosts that may start with incomplete drives, each with the conditions of its drives. Unlike a member, a
- * plan can also count the drives of servers that are down. A running server is omitted: it needs no permission, and its
+ * plan can also count the drives of servers that are down. A running server is omitted: it gets no permit, and its
  * drives may finish healing between the plan and the apply.
  * @throws RoleError if an erasure set has more incomplete drives than its parity, because MinIO would delete its objects
  */
