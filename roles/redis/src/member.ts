@@ -75,6 +75,19 @@ export function memberProgram(host: Host, peers: readonly Host[], given: Settled
 }
 
 /**
+ * Redis and Sentinel save their state by replacing files in this directory. On Debian, the package ENGINE-tools sets its
+ * owner, so it belongs to root if only the server was purged and installed again.
+ */
+export function repairConfigFolder(engine: Engine): Declared {
+  const { configFolder } = pathsOf(engine);
+  return command(`give ${configFolder} to the user ${engine}`, {
+    argv: ['chown', `${engine}:${engine}`, configFolder],
+    unless: ['sh', '-c', '[ ! -e "$1" ] || [ "$(stat -Lc %u:%g "$1")" != 0:0 ]', 'sh', configFolder],
+    onInterrupted: 'rerun',
+  });
+}
+
+/**
  * Prepares existing data before a host becomes a member: data that seeds the cluster is kept for the next start, and
  * other data is moved aside. Skipped on members, which have an ACL file.
  */

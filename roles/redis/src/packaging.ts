@@ -15,7 +15,6 @@ import {
 } from '@rolecall/roles';
 import { ENGINES, type Engine, minPackageVersion } from './engines.ts';
 import type { Params } from './params.ts';
-import { pathsOf } from './paths.ts';
 import { DEBIAN_SCRIPTS, hasUnitAliasScript, type PackageScripts, pinScript, RHEL_SCRIPTS } from './programs.ts';
 
 /** Describes how a family of distributions packages the server. */
@@ -23,8 +22,6 @@ export interface Packaging {
   readonly scripts: PackageScripts;
   minimum(engine: Engine): string;
   resources(host: Host, params: Params): readonly Declared[];
-  /** Redis and Sentinel save their state by replacing files in this directory. */
-  configFolder(engine: Engine): Declared;
   /** Keeps the package manager on the installed major version. */
   pin(engine: Engine): readonly Declared[];
 }
@@ -52,8 +49,6 @@ export const DEBIAN: Packaging = {
     pkg(`${engine}-server`, { start: false, atLeast: minPackageVersion(engine) }),
     pkg(`${engine}-sentinel`, { start: false }),
   ],
-  // Only the package ENGINE-tools sets the owner, so the directory belongs to root if the server was once purged.
-  configFolder: (engine) => directory(pathsOf(engine).configFolder, { owner: engine, group: engine }),
 };
 
 /** The policy already lets Redis listen on these. */
@@ -72,6 +67,7 @@ function rhelResources(host: Host, { engine, metrics, port, sentinel }: Params):
     ...prerequisites(host, 'backups'),
     pkg(engine, { start: false, atLeast: oldestMajor(engine) }),
     // Health checks run in the server's group. An upgrade resets the directory's group, and then restarts the server.
+    directory(`/etc/${engine}`, { owner: engine, group: engine, mode: 0o750, remove: 'keep' }),
     unit(`${engine}.service`, {
       dropIn: 'rolecall-group',
       content: `[Service]\nExecStartPre=+/usr/bin/chgrp ${engine} /etc/${engine}\n`,
@@ -96,13 +92,6 @@ function rhelResources(host: Host, { engine, metrics, port, sentinel }: Params):
   ];
 }
 
-const RHEL: Packaging = {
-  scripts: RHEL_SCRIPTS,
-  minimum: oldestMajor,
-  resources: rhelResources,
-  configFolder: (engine) =>
-    directory(pathsOf(engine).configFolder, { owner: engine, group: engine, mode: 0o750, remove: 'keep' }),
-  pin: () => [],
-};
+const RHEL: Packaging = { scripts: RHEL_SCRIPTS, minimum: oldestMajor, resources: rhelResources, pin: () => [] };
 
 export const packagingOn = (host: Host): Packaging => byFamily(host, { debian: DEBIAN, rhel: RHEL });

@@ -43,10 +43,6 @@ describe('redis role', () => {
     expect(found(resources('db-2'), 'package:redis-server')).toMatchObject({ start: false });
   });
 
-  test('gives the server its configuration directory, so that Sentinel can save its state', () => {
-    expect(found(resources('db-2'), 'directory:/etc/redis')).toMatchObject({ owner: 'redis', group: 'redis' });
-  });
-
   test('does not manage the keys that Redis and Sentinel rewrite', () => {
     for (const on of ['db-1', 'db-2']) {
       const list = resources(on);

@@ -25,6 +25,7 @@ import {
   memberProgram,
   redisTlsDirectory,
   redisTlsFiles,
+  repairConfigFolder,
   sentinel,
   server,
   takeOver,
@@ -127,13 +128,13 @@ function resources({
     ...packaging.resources(host, params),
     ...(params.metrics && !isDrill(given) ? [pkg(EXPORTER, { start: false })] : []),
     ...memberProgram(host, peers, params),
-    packaging.configFolder(engine),
     requireVersion(engine, decided, packaging),
   ];
   if (isDrill(given)) return tools;
   return [
     ...tools,
     ...packaging.pin(engine),
+    repairConfigFolder(engine),
     ...requireNoExtraModules(params, host, decided),
     addModules(params, decided),
     takeOver(engine, primary, restoring),
