@@ -36,6 +36,7 @@ import {
   BACKLOG_CHECK_PROGRAM,
   dataScript,
   IS_ADOPTED_PROGRAM,
+  IS_NOT_ROOT_OWNED_PROGRAM,
   MEMBER_PROGRAMS,
   PASSWORD_CHECK_PROGRAM,
   REPLICATED_PASSWORD_CHECK_PROGRAM,
@@ -82,7 +83,7 @@ export function repairConfigFolder(engine: Engine): Declared {
   const { configFolder } = pathsOf(engine);
   return command(`give ${configFolder} to the user ${engine}`, {
     argv: ['chown', `${engine}:${engine}`, configFolder],
-    unless: ['sh', '-c', '[ ! -e "$1" ] || [ "$(stat -Lc %u:%g "$1")" != 0:0 ]', 'sh', configFolder],
+    unless: ['sh', '-c', IS_NOT_ROOT_OWNED_PROGRAM, 'sh', configFolder],
     onInterrupted: 'rerun',
   });
 }
