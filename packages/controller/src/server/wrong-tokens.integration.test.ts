@@ -32,9 +32,13 @@ test.each(Object.keys(ENDPOINTS))('rate-limits token guessing on %s', async (end
 });
 
 test('rejects even a valid token while rate-limited, and accepts it afterwards', async () => {
-  await Promise.all(Array.from({ length: 40 }, () => ENDPOINTS['a verb']?.()));
   const right = { ...withToken(live.operator), body: '{}' };
-  const refused = await live.ask('POST', '/api/status', right);
+  // The limit allows another attempt every second, so guesses go on until the valid token falls between two of them.
+  let refused = await live.ask('POST', '/api/status', right);
+  for (let guesses = 0; guesses < 100 && refused.status === 200; guesses++) {
+    await ENDPOINTS['a verb']?.();
+    refused = await live.ask('POST', '/api/status', right);
+  }
   const wait = Number(refused.headers['retry-after']);
   expect([refused.status, wait > 0 && wait < 25]).toEqual([429, true]);
   expect(errorInResponse(refused).message).toBe(`too many invalid tokens from your address: try again in ${wait} s`);
