@@ -33,7 +33,7 @@ test.each(Object.keys(ENDPOINTS))('rate-limits token guessing on %s', async (end
 
 test('rejects even a valid token while rate-limited, and accepts it afterwards', async () => {
   const right = { ...withToken(live.operator), body: '{}' };
-  // The limit allows another attempt every second, so guesses go on until the valid token falls between two of them.
+  // The limit allows another attempt every second. If the valid token gets that one, guess again.
   let refused = await live.ask('POST', '/api/status', right);
   for (let guesses = 0; guesses < 100 && refused.status === 200; guesses++) {
     await ENDPOINTS['a verb']?.();
