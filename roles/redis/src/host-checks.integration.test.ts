@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { readInstallation } from './installation.ts';
-import { DEBIAN_SCRIPTS, extraModulesScript, type Script } from './programs.ts';
+import { DEBIAN_SCRIPTS, extraModulesScript, IS_WRITABLE_PROGRAM, type Script } from './programs.ts';
 
 let root: string;
 const CONFIG = '/etc/redis/redis.conf';
@@ -100,4 +100,16 @@ test("a joining host may load only the primary's modules", () => {
   write(CONFIG, 'loadmodule "/opt/a.so" 5\nloadmodule /opt/b.so\n');
   expect(run(extraModulesScript, 'a.so')).toMatchObject(failsWith('loads /opt/b.so, but the primary does not'));
   expect(run(extraModulesScript, 'b.so', 'a.so')).toMatchObject(PASSES);
+});
+
+test.each([
+  ['redis:redis:drwxrws---', 0],
+  ['redis:root:drwxr-x---', 0],
+  ['root:redis:drwxrws---', 0],
+  ['root:root:drwxr-xr-x', 1],
+  ['root:redis:drwxr-x---', 1],
+  ['deploy:deploy:drwxrwxr-x', 1],
+])('the check that Redis can write to a directory with %s exits with %d', (ownership, exitCode) => {
+  write('bin/stat', `#!/bin/sh\necho ${ownership}`);
+  expect(run(() => IS_WRITABLE_PROGRAM, root, 'redis').exitCode).toBe(exitCode);
 });

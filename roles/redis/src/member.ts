@@ -36,7 +36,7 @@ import {
   BACKLOG_CHECK_PROGRAM,
   dataScript,
   IS_ADOPTED_PROGRAM,
-  IS_NOT_ROOT_OWNED_PROGRAM,
+  IS_WRITABLE_PROGRAM,
   MEMBER_PROGRAMS,
   PASSWORD_CHECK_PROGRAM,
   REPLICATED_PASSWORD_CHECK_PROGRAM,
@@ -77,13 +77,13 @@ export function memberProgram(host: Host, peers: readonly Host[], given: Settled
 
 /**
  * Redis and Sentinel save their state by replacing files in this directory. On Debian, the package ENGINE-tools sets its
- * owner, so it belongs to root if only the server was purged and installed again.
+ * owner, so it belongs to root if only the server was purged and installed again. Any owner that lets them write is kept.
  */
 export function repairConfigFolder(engine: Engine): Declared {
   const { configFolder } = pathsOf(engine);
   return command(`give ${configFolder} to the user ${engine}`, {
     argv: ['chown', `${engine}:${engine}`, configFolder],
-    unless: ['sh', '-c', IS_NOT_ROOT_OWNED_PROGRAM, 'sh', configFolder],
+    unless: ['sh', '-c', IS_WRITABLE_PROGRAM, 'sh', configFolder, engine],
     onInterrupted: 'rerun',
   });
 }

@@ -69,8 +69,8 @@ export const hasUnitAliasScript = script(programText(new URL('./shell/has-unit-a
 export const BATCH_PROGRAM = programText(new URL('./shell/batch.sh', import.meta.url));
 /** Checks whether a host's existing data has been adopted. */
 export const IS_ADOPTED_PROGRAM = programText(new URL('./shell/is-adopted.sh', import.meta.url));
-/** Checks that a directory is missing, or has been given to another user or group than root. */
-export const IS_NOT_ROOT_OWNED_PROGRAM = programText(new URL('./shell/is-not-root-owned.sh', import.meta.url));
+/** Checks that a directory is missing, or writable by the given user or group. */
+export const IS_WRITABLE_PROGRAM = programText(new URL('./shell/is-writable.sh', import.meta.url));
 /** Checks that the kernel allows the required listen backlog. */
 export const BACKLOG_CHECK_PROGRAM = programText(new URL('./shell/backlog.sh', import.meta.url));
 /** Checks that the files of Redis and Sentinel can store the site's passwords. */
