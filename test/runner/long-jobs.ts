@@ -8,9 +8,12 @@ export interface Job {
   readonly env: Readonly<Record<string, string>>;
 }
 
+/** A thousand rounds against every target take hours, so they are split into jobs that can be resumed. */
+const ABUSE_SHARDS = Array.from({ length: 8 }, (_, index) => `${index + 1}/8`);
+
 /** Host suites that run again, with more rounds, on another release or on PostgreSQL. They are relative to test/fleet. */
 const REPEATS: readonly (readonly [env: Job['env'], suites: readonly string[]])[] = [
-  [{ ABUSE_ROUNDS: '1000' }, ['controller/abuse.fleet']],
+  ...ABUSE_SHARDS.map((shard) => [{ ABUSE_ROUNDS: '1000', ABUSE_SHARD: shard }, ['controller/abuse.fleet']] as const),
   [
     { TEST_DATABASE: 'postgres' },
     ['redis/redis.fleet', 'apply/drift.fleet', 'apply/interruptions.fleet', 'apply/removal.fleet', 'jobs/jobs.fleet'],

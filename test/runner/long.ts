@@ -27,7 +27,7 @@ export interface LongOptions {
 
 /** Variables that make suites test less, or test something else. */
 const TEST_VARIABLE =
-  /^(LAB_SUITE|TEST_DATABASE|PREBUILT|REHEARSAL_BIN|RECORD|REUSE_REFERENCES|(FAULT|FUZZ|CLUSTER)_\w+|\w+_(ROUNDS|ROWS))$/;
+  /^(LAB_SUITE|TEST_DATABASE|PREBUILT|REHEARSAL_BIN|RECORD|REUSE_REFERENCES|(FAULT|FUZZ|CLUSTER)_\w+|\w+_(ROUNDS|ROWS|SHARD))$/;
 
 const passText = (pass: Pass | undefined): string =>
   pass === undefined ? 'never passed' : `${Math.ceil(pass.seconds / 60)} min`;

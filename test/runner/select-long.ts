@@ -20,9 +20,9 @@ export function longestFirst(jobs: readonly Job[], passes: Passes): readonly Job
   return jobs.toSorted((a, b) => seconds(b) - seconds(a));
 }
 
-/** Deals out the jobs in turn, and returns the share of a shard such as `2/8`. */
-export function shardOf(jobs: readonly Job[], shard = '1/1'): readonly Job[] {
+/** Deals out the items in turn, and returns the share of a shard such as `2/8`. */
+export function shardOf<Item>(items: readonly Item[], shard = '1/1'): readonly Item[] {
   const [, index = 0, count = 0] = (/^(\d{1,3})\/(\d{1,3})$/.exec(shard) ?? []).map(Number);
   if (index < 1 || index > count) throw new Error(`--shard: "${shard}" is not a shard. Use, for example, 2/8.`);
-  return jobs.filter((_, i) => i % count === index - 1);
+  return items.filter((_, i) => i % count === index - 1);
 }

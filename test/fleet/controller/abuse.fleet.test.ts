@@ -1,7 +1,8 @@
 import { kinds } from '@rolecall/resources';
+import { shardOf } from '../../runner/select-long.ts';
 import { install } from '../harness/install.ts';
 import type { Programs } from '../kinds/kinds.entry.ts';
-import { KindsHost } from '../kinds/kinds-host.ts';
+import { KindsHost, REPEAT_MS } from '../kinds/kinds-host.ts';
 import { ATTACKS, type Attack, program } from './attacks/attacker.ts';
 import { TARGETS, type Target } from './attacks/targets.ts';
 
@@ -108,13 +109,13 @@ function casesOf(what: string, target: Target): readonly Case[] {
   return isSlow ? [inTurn('directly'), ...perAttack('directly, for files alone')] : perAttack('directly');
 }
 
-const cases = targets.flatMap(([what, target]) => casesOf(what, target));
+const cases = shardOf(targets, process.env.ABUSE_SHARD).flatMap(([what, target]) => casesOf(what, target));
 
 test('every kind is either attacked or exempted with a reason', () => {
   expect(Object.keys(TARGETS).sort()).toEqual(Object.keys(kinds).sort());
 });
 
-/** Logs progress during the long run, which takes an hour. */
+/** Logs progress during the long run, in which one case can take many minutes. */
 const logProgress = (line: string): void => void (IS_LONG && process.stderr.write(`${line}\n`));
 
 test.each(cases)(
@@ -137,5 +138,5 @@ test.each(cases)(
     const seconds = Math.round((performance.now() - startedAt) / 1000);
     logProgress(`${what}, while its user swaps ${swapped}: ${turns} turns in ${seconds} s, ${JSON.stringify(counts)}`);
   },
-  1_800_000,
+  REPEAT_MS,
 );

@@ -51,6 +51,9 @@ const valuesOf = (difference: Difference): string =>
   difference.how === 'value' ? `${JSON.stringify(difference.from)} → ${JSON.stringify(difference.to)}` : difference.how;
 
 /** The minimum number of rounds and attacker turns, and how to run programs. */
+/** Only guards against a hang. One round can reload systemd several times, and each reload can take seconds. */
+export const REPEAT_MS = 1_800_000;
+
 type AttackOptions = Required<Pick<Question, 'rounds' | 'turns' | 'programs'>>;
 
 /**
@@ -190,7 +193,7 @@ export class KindsHost {
     const argv = ['env', compiled, this.node, '--max-old-space-size=72', '/opt/rolecall/kinds.cjs'];
     const done = await this.host.exec(argv, {
       input: JSON.stringify(question),
-      timeoutMs: 120_000 + repetition.rounds * 3_000,
+      timeoutMs: action === 'repeat' ? REPEAT_MS : 120_000,
     });
     if (done.exitCode !== 0) throw new Error(`The agent's part ended with ${done.exitCode}:\n${done.stderr}`);
     expect(done.stdout + done.stderr).not.toContain(CANARY);
