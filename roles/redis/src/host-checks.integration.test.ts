@@ -1,9 +1,15 @@
 import { spawnSync } from 'node:child_process';
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, mkdtempSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { tmpdir, userInfo } from 'node:os';
 import { dirname, join } from 'node:path';
 import { readInstallation } from './installation.ts';
-import { DEBIAN_SCRIPTS, extraModulesScript, IS_WRITABLE_PROGRAM, type Script } from './programs.ts';
+import {
+  DEBIAN_SCRIPTS,
+  extraModulesScript,
+  IS_WRITABLE_PROGRAM,
+  MAKE_WRITABLE_PROGRAM,
+  type Script,
+} from './programs.ts';
 
 let root: string;
 const CONFIG = '/etc/redis/redis.conf';
@@ -106,10 +112,20 @@ test.each([
   ['redis:redis:drwxrws---', 0],
   ['redis:root:drwxr-x---', 0],
   ['root:redis:drwxrws---', 0],
+  ['redis:redis:dr-xrwx---', 1],
   ['root:root:drwxr-xr-x', 1],
   ['root:redis:drwxr-x---', 1],
   ['deploy:deploy:drwxrwxr-x', 1],
 ])('the check that Redis can write to a directory with %s exits with %d', (ownership, exitCode) => {
   write('bin/stat', `#!/bin/sh\necho ${ownership}`);
   expect(run(() => IS_WRITABLE_PROGRAM, root, 'redis').exitCode).toBe(exitCode);
+});
+
+test('a directory that its owner cannot write to is repaired, and others keep their access', () => {
+  const args = [join(root, 'read-only'), userInfo().username];
+  mkdirSync(args[0], { mode: 0o555 });
+  expect(run(() => IS_WRITABLE_PROGRAM, ...args).exitCode).toBe(1);
+  expect(run(() => MAKE_WRITABLE_PROGRAM, ...args)).toMatchObject(PASSES);
+  expect(run(() => IS_WRITABLE_PROGRAM, ...args).exitCode).toBe(0);
+  expect(statSync(args[0]).mode & 0o777).toBe(0o755);
 });

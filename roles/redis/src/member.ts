@@ -37,6 +37,7 @@ import {
   dataScript,
   IS_ADOPTED_PROGRAM,
   IS_WRITABLE_PROGRAM,
+  MAKE_WRITABLE_PROGRAM,
   MEMBER_PROGRAMS,
   PASSWORD_CHECK_PROGRAM,
   REPLICATED_PASSWORD_CHECK_PROGRAM,
@@ -82,7 +83,7 @@ export function memberProgram(host: Host, peers: readonly Host[], given: Settled
 export function repairConfigFolder(engine: Engine): Declared {
   const { configFolder } = pathsOf(engine);
   return command(`give ${configFolder} to the user ${engine}`, {
-    argv: ['chown', `${engine}:${engine}`, configFolder],
+    argv: ['sh', '-c', MAKE_WRITABLE_PROGRAM, 'sh', configFolder, engine],
     unless: ['sh', '-c', IS_WRITABLE_PROGRAM, 'sh', configFolder, engine],
     onInterrupted: 'rerun',
   });

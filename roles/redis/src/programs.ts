@@ -71,6 +71,8 @@ export const BATCH_PROGRAM = programText(new URL('./shell/batch.sh', import.meta
 export const IS_ADOPTED_PROGRAM = programText(new URL('./shell/is-adopted.sh', import.meta.url));
 /** Checks that a directory is missing, or writable by the given user or group. */
 export const IS_WRITABLE_PROGRAM = programText(new URL('./shell/is-writable.sh', import.meta.url));
+/** Gives a directory to the given user, with permission to write. */
+export const MAKE_WRITABLE_PROGRAM = programText(new URL('./shell/make-writable.sh', import.meta.url));
 /** Checks that the kernel allows the required listen backlog. */
 export const BACKLOG_CHECK_PROGRAM = programText(new URL('./shell/backlog.sh', import.meta.url));
 /** Checks that the files of Redis and Sentinel can store the site's passwords. */
