@@ -10,6 +10,7 @@
 const common = {
   roots: ['packages', 'roles', 'test', 'bench', 'publish'].map((folder) => `<rootDir>/${folder}`),
   transform: {},
+  testEnvironment: '<rootDir>/test/runner/environment.ts',
   extensionsToTreatAsEsm: ['.ts'],
   modulePathIgnorePatterns: ['<rootDir>/.*/dist/', '<rootDir>/.cache/'],
   cacheDirectory: '<rootDir>/.cache/jest',

@@ -1,5 +1,5 @@
 import { scaleTimeout } from '@rolecall/lab';
-import { TestEnvironment } from 'jest-environment-node';
+import Environment from './environment.ts';
 
 interface TestEvent {
   readonly name: string;
@@ -8,7 +8,7 @@ interface TestEvent {
 }
 
 /** The Jest environment of host suites. It applies `LAB_TIMEOUT_SCALE` to tests and hooks. */
-export default class HostEnvironment extends TestEnvironment {
+export default class HostEnvironment extends Environment {
   /** `beforeEach` hooks start many times. */
   readonly #scaled = new WeakSet<object>();
 
