@@ -104,7 +104,7 @@ export function deadlinesOf(removal: Removal, found: FoundCertificate, before?: 
     at,
     what:
       at === null
-        ? `port ${port} presents no certificate: check that its service runs with ${path}`
+        ? `the certificate on port ${port} could not be read: check that its service runs with ${path}`
         : `port ${port} still presents an earlier ${path}: restart its service before then, ${RESTART}`,
   }));
   const earlier = before === undefined ? null : expiryOf(removal, before.chain);

@@ -1,6 +1,7 @@
 import { execFile } from 'node:child_process';
 import { generateKeyPairSync, X509Certificate } from 'node:crypto';
 import { mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { createServer as createTcpServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createServer } from 'node:tls';
@@ -120,6 +121,15 @@ test('names a port that keeps the earlier certificate, with its expiry', async (
   const before = expiry();
   const { deadlines } = await extendCertificates(removal, 365);
   expect(deadlines[0]).toEqual({ at: before, what: expect.stringContaining(`port ${port} still presents an earlier`) });
+});
+
+test('does not claim that a port has no certificate if it does not answer', async () => {
+  await using server = createTcpServer((socket) => socket.resume());
+  await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
+  const { port } = server.address() as { port: number };
+  await apply({ from: 'controller', ports: [port] });
+  const { deadlines } = await previewRemoval(removal);
+  expect(deadlines).toContainEqual({ at: null, what: expect.stringContaining(`port ${port} could not be read`) });
 });
 
 test('extends a self-signed certificate, and never shortens one', async () => {
