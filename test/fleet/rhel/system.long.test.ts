@@ -128,7 +128,7 @@ longTest('a simulation installs a package only on the copy', async () => {
 
 async function expectRebootAfterInstalling(name: string): Promise<void> {
   const isPlanned = async () =>
-    (await outputOf(fleet, 'plan', site.with("sdk.reboot('updates')"))).includes(`${name} was installed`);
+    (await outputOf(fleet, 'plan', site.with("sdk.reboot('updates')"), '--diff')).includes(`${name} was installed`);
   const patchReboots = async () => /reboot patch/.test(await outputOf(fleet, 'patch', '--check'));
   const reports = (query: string) =>
     until(query, async () => (await fleet.cli(['hosts', query])).stdout.includes('el-1'));
