@@ -1,7 +1,7 @@
 import { runInContext } from 'node:vm';
 import { TestEnvironment } from 'jest-environment-node';
 
-/** Globals that no test replaces. Fake timers replace `Date`, so it cannot be one of them. */
+/** Assigning one of these on `globalThis` has no effect. `Date` is not among them, because fake timers replace it. */
 const CONSTANTS = 'Array, Buffer, Error, JSON, Map, Math, Number, Object, Promise, Reflect, Set, String, Symbol';
 
 /**

@@ -125,7 +125,7 @@ test('a directory that its owner cannot write to is repaired, and others keep th
   const args = [join(root, 'read-only'), userInfo().username];
   mkdirSync(args[0], { mode: 0o555 });
   expect(run(() => IS_WRITABLE_PROGRAM, ...args).exitCode).toBe(1);
-  expect(run(() => MAKE_WRITABLE_PROGRAM, ...args)).toMatchObject(PASSES);
+  expect(run(() => MAKE_WRITABLE_PROGRAM, ...args, `${userInfo().gid}`)).toMatchObject(PASSES);
   expect(run(() => IS_WRITABLE_PROGRAM, ...args).exitCode).toBe(0);
   expect(statSync(args[0]).mode & 0o777).toBe(0o755);
 });

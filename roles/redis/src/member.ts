@@ -83,7 +83,7 @@ export function memberProgram(host: Host, peers: readonly Host[], given: Settled
 export function repairConfigFolder(engine: Engine): Declared {
   const { configFolder } = pathsOf(engine);
   return command(`give ${configFolder} to the user ${engine}`, {
-    argv: ['sh', '-c', MAKE_WRITABLE_PROGRAM, 'sh', configFolder, engine],
+    argv: ['sh', '-c', MAKE_WRITABLE_PROGRAM, 'sh', configFolder, engine, engine],
     unless: ['sh', '-c', IS_WRITABLE_PROGRAM, 'sh', configFolder, engine],
     onInterrupted: 'rerun',
   });

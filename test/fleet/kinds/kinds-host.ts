@@ -50,10 +50,13 @@ export const formatChanges = (changes: readonly Change[]): readonly string[] =>
 const valuesOf = (difference: Difference): string =>
   difference.how === 'value' ? `${JSON.stringify(difference.from)} → ${JSON.stringify(difference.to)}` : difference.how;
 
-/** The minimum number of rounds and attacker turns, and how to run programs. */
-/** Only guards against a hang. One round can reload systemd several times, and each reload can take seconds. */
+/** The timeout of a test that calls `repeat`. */
 export const REPEAT_MS = 1_800_000;
 
+/** One round can reload systemd several times. This ends before the test does, so that the error names the command. */
+const timeoutFor = (rounds: number): number => Math.min(120_000 + rounds * 10_000, REPEAT_MS - 60_000);
+
+/** The minimum number of rounds and attacker turns, and how to run programs. */
 type AttackOptions = Required<Pick<Question, 'rounds' | 'turns' | 'programs'>>;
 
 /**
@@ -193,7 +196,7 @@ export class KindsHost {
     const argv = ['env', compiled, this.node, '--max-old-space-size=72', '/opt/rolecall/kinds.cjs'];
     const done = await this.host.exec(argv, {
       input: JSON.stringify(question),
-      timeoutMs: action === 'repeat' ? REPEAT_MS : 120_000,
+      timeoutMs: action === 'repeat' ? timeoutFor(repetition.rounds) : 120_000,
     });
     if (done.exitCode !== 0) throw new Error(`The agent's part ended with ${done.exitCode}:\n${done.stderr}`);
     expect(done.stdout + done.stderr).not.toContain(CANARY);

@@ -1,4 +1,4 @@
 #!/bin/sh
-# usage: make-writable DIR NAME
-# Gives DIR to the user NAME and that user's group, and lets the user write there.
-chown "$2:" "$1" && chmod u+rwx "$1"
+# usage: make-writable DIR USER GROUP
+# Gives DIR to the user and the group, and lets the user write there.
+chown "$2:$3" "$1" && chmod u+rwx "$1"
