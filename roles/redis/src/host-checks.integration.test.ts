@@ -122,10 +122,11 @@ test.each([
 });
 
 test('a directory that its owner cannot write to is repaired, and others keep their access', () => {
-  const args = [join(root, 'read-only'), userInfo().username];
-  mkdirSync(args[0], { mode: 0o555 });
+  const directory = join(root, 'read-only');
+  const args = [directory, userInfo().username];
+  mkdirSync(directory, { mode: 0o555 });
   expect(run(() => IS_WRITABLE_PROGRAM, ...args).exitCode).toBe(1);
   expect(run(() => MAKE_WRITABLE_PROGRAM, ...args, `${userInfo().gid}`)).toMatchObject(PASSES);
   expect(run(() => IS_WRITABLE_PROGRAM, ...args).exitCode).toBe(0);
-  expect(statSync(args[0]).mode & 0o777).toBe(0o755);
+  expect(statSync(directory).mode & 0o777).toBe(0o755);
 });
