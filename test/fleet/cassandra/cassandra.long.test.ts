@@ -8,6 +8,7 @@ import { ALL_KEPT, readKept, writeKept } from '../harness/cassandra/test-data.ts
 import { apply, tryToApply } from '../harness/commands.ts';
 import { enrol, out, until } from '../harness/fleet.ts';
 import { injectFaultsInTurn, killBoth, untilShellTest } from '../harness/kill.ts';
+import type { DowntimeSamples } from '../harness/load.ts';
 import { differences, NO_DIFFERENCE, namesOn } from '../harness/names.ts';
 
 /** Slow tests against real Cassandra on real hosts. They run in order and share one cluster. */
@@ -44,10 +45,9 @@ const versionOf = async (host: string) => (await out(cassandra.fleet.host(host),
 const written = new Map<string, number>();
 
 /** Rolls out a change under continuous QUORUM reads and writes, while killing an agent, the controller and a host. */
-async function changeUnderLoad(prefix: string, ...args: readonly string[]): Promise<void> {
-  const result = await rollUnderLoad(cassandra, HOSTS, prefix, args, (down) =>
-    injectFaultsInTurn(cassandra.fleet, down),
-  );
+async function changeUnderLoad(prefix: string, args: readonly string[], timeoutMs?: number): Promise<void> {
+  const inject = (down: DowntimeSamples) => injectFaultsInTurn(cassandra.fleet, down);
+  const result = await rollUnderLoad(cassandra, HOSTS, prefix, args, inject, timeoutMs);
   expectRound(result, HOSTS);
   written.set(prefix, result.met.acknowledged);
   await expectNoDataLoss();
@@ -70,7 +70,7 @@ afterAll(async () => {
 
 test('a setting rolls out member by member without data loss, despite agent, controller and host failures', async () => {
   using changed = cassandra.site(["cluster: 'example',", SLOWER]);
-  await changeUnderLoad('rolled/', 'apply', changed.path);
+  await changeUnderLoad('rolled/', ['apply', changed.path]);
   for (const host of HOSTS) {
     expect(await out(cassandra.fleet.host(host), 'nodetool', 'getcompactionthroughput')).toMatch(/\b7\b/);
   }
@@ -93,7 +93,8 @@ test('a member takes snapshots with its schema and tokens, and repairs its range
 
 test('upgrades 4.1 to 5.0 member by member without data loss despite failures, and refuses to downgrade', async () => {
   using newer = await cassandra.siteOf('5.0');
-  await changeUnderLoad('upgraded/', 'upgrade', 'cassandra', '--site', newer.path);
+  // Each member restarts three times: once for the version, and twice for the storage mode.
+  await changeUnderLoad('upgraded/', ['upgrade', 'cassandra', '--site', newer.path], 1_800_000);
   version = '5.0';
   for (const host of HOSTS) {
     expect(await versionOf(host)).toBe('ReleaseVersion: 5.0.9');
@@ -106,7 +107,7 @@ test('upgrades 4.1 to 5.0 member by member without data loss despite failures, a
     1,
     expect.stringMatching(/5\.0\.9, which Cassandra 4\.1 cannot read/),
   ]);
-}, 1_200_000);
+}, 2_100_000);
 
 test('a fourth member joins and is decommissioned without losing rows', async () => {
   const added = await cassandra.fleet.lab.addHosts(['db-4', 'db-5']);

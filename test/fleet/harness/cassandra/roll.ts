@@ -15,10 +15,11 @@ export async function rollUnderLoad(
   prefix: string,
   args: readonly string[],
   meanwhile: (down: DowntimeSamples) => Promise<void>,
+  timeoutMs = 900_000,
 ): Promise<UnderLoadResult<CommandResult>> {
   using client = await cassandraClient(fleet, members);
   return await underLoad({ fleet, members, port: 9042 }, client, prefix, async (down) => {
-    const changing = fleet.cli([...args, '-y', '--jsonl'], { timeoutMs: 900_000 });
+    const changing = fleet.cli([...args, '-y', '--jsonl'], { timeoutMs });
     const interference = meanwhile(down);
     await Promise.race([interference, throwOnFailure(changing)]);
     const came = await changing;
