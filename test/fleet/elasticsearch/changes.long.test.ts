@@ -19,7 +19,7 @@ test('a plan reports a setting that the cluster overrides, and an index that dif
   await request(server(), 'PUT', 'items/_mapping', { properties });
   const mappings = JSON.stringify({ properties: { ...properties, title: { type: 'text', analyzer: 'simple' } } });
   expect((await run('plan', { '"items": {': `shards: 2, mappings: ${mappings},` })).output).toContain(
-    'not in effect: number_of_shards is 1, not 2; mappings.title.analyzer is unset, not simple.',
+    'not in effect: number_of_shards is 1, not 2; mappings.title.analyzer is unset, not simple [setting_not_in_effect]',
   );
 });
 
