@@ -22,8 +22,8 @@ const FRESH = ['new-1', 'new-2', 'new-3'];
 const SPARE = 'spare-1';
 const PROVEN =
   /restore verified: (\d+) partitions with \d+ rows in \d+ tables, of 3 former members, from all copies; (\d+) more were deleted/;
-/** The brackets keep grep from matching its own command line. */
-const RUNS_LEAVE = "grep -qsa '[c]assandra-leave' /proc/[0-9]*/cmdline";
+/** Matches the name of the process, because a plan passes the path of the script to lsattr. */
+const RUNS_LEAVE = 'grep -qsx cassandra-leave /proc/[0-9]*/comm';
 
 /** Adds two hosts to the site and installs Java on all hosts. */
 const EXTRA_HOSTS = [
