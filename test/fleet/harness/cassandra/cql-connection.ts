@@ -1,5 +1,6 @@
 import { once } from 'node:events';
 import { connect, type Socket } from 'node:net';
+import { setTimeout as pause } from 'node:timers/promises';
 
 /** Consistency levels of the CQL protocol (native_protocol_v4.spec). */
 export const CONSISTENCY = { one: 1, quorum: 4, all: 5 } as const;
@@ -26,6 +27,8 @@ const AUTH_RESPONSE = 0x0f;
 const IS_ERROR = 0x00;
 const IS_AUTHENTICATE = 0x03;
 const IS_ROWS = 2;
+const IS_SCHEMA_CHANGE = 5;
+const SCHEMA_AGREEMENT_MS = 30_000;
 const HEADER_BYTES = 9;
 /** Query flags: values are included, and result metadata is skipped. */
 const WITH_VALUES_NO_METADATA = 0x03;
@@ -69,15 +72,29 @@ export async function cqlConnection(
       throw error;
     });
   }
-  return {
-    query: async (statement, values, consistency) => {
-      const boundValues = [short(values.length), ...values.map(longText)];
-      const options = [short(consistency), Buffer.from([WITH_VALUES_NO_METADATA])];
-      const { body } = await send(QUERY, Buffer.concat([longText(statement), ...options, ...boundValues]));
-      return body.readInt32BE(0) === IS_ROWS ? parseRows(body) : [];
-    },
-    [Symbol.dispose]: () => socket.destroy(),
+  const query: CqlConnection['query'] = async (statement, values, consistency) => {
+    const boundValues = [short(values.length), ...values.map(longText)];
+    const options = [short(consistency), Buffer.from([WITH_VALUES_NO_METADATA])];
+    const { body } = await send(QUERY, Buffer.concat([longText(statement), ...options, ...boundValues]));
+    const kind = body.readInt32BE(0);
+    if (kind === IS_SCHEMA_CHANGE) await waitForSchemaAgreement(query);
+    return kind === IS_ROWS ? parseRows(body) : [];
   };
+  return { query, [Symbol.dispose]: () => socket.destroy() };
+}
+
+/**
+ * A member that is still creating a table acknowledges writes to it and discards them, so drivers wait until all members
+ * have the same schema. Like them, this goes on after a while, because a member that is down never agrees.
+ */
+async function waitForSchemaAgreement(query: CqlConnection['query']): Promise<void> {
+  const versionsIn = async (table: string): Promise<readonly string[]> =>
+    (await query(`SELECT toJson(schema_version) FROM system.${table}`, [], CONSISTENCY.one)).flat();
+  const deadline = performance.now() + SCHEMA_AGREEMENT_MS;
+  while (performance.now() < deadline) {
+    if (new Set([...(await versionsIn('local')), ...(await versionsIn('peers'))]).size === 1) return;
+    await pause(200);
+  }
 }
 
 /** Returns a function that sends one request and waits for its response. */
