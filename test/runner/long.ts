@@ -43,6 +43,9 @@ function estimate(jobs: readonly Job[], passes: Passes): string {
 const buildsPackages = ({ file }: Job): boolean =>
   /publish\/(program|build)\.ts/.test(readFileSync(join(ROOT, file), 'utf8'));
 
+/** Two Cassandra clusters starve each other on 2 cores, and longest first would start them together. */
+const runsCassandra = ({ name }: Job): boolean => name.includes('cassandra');
+
 async function runJob({ name, file, env }: Job): Promise<Result> {
   console.log(`Starting ${name}`);
   const result = await runJest([file], { workers: 1, env, verbose: true });
@@ -87,5 +90,5 @@ export async function runLong({ patterns, shard, list, release, minutes }: LongO
     if (performance.now() >= deadline) return notRun([job.name], 'did not fit into the time limit');
     return release ? runAndRecord(job, candidate) : runJob(job);
   };
-  return inLanes(jobs, work, buildsPackages);
+  return inLanes(jobs, work, (job) => buildsPackages(job) || runsCassandra(job));
 }
