@@ -44,7 +44,8 @@ const buildsPackages = ({ file }: Job): boolean =>
   /publish\/(program|build)\.ts/.test(readFileSync(join(ROOT, file), 'utf8'));
 
 /** Two Cassandra clusters starve each other on 2 cores, and longest first would start them together. */
-const runsCassandra = ({ name }: Job): boolean => name.includes('cassandra');
+const runsCassandra = ({ name }: Job): boolean =>
+  /cassandra|patch\/patch\.|manual\/clusters|wire\/(lab|demo)\./.test(name);
 
 async function runJob({ name, file, env }: Job): Promise<Result> {
   console.log(`Starting ${name}`);

@@ -3,7 +3,7 @@ import { artifact } from '../../../artifacts/artifact.ts';
 import { CONSISTENCY, type CqlConnection, cqlConnection } from '../../harness/cassandra/cql-connection.ts';
 import { SMALL, VERSIONS } from '../../harness/cassandra/fleet.ts';
 import { addArtifacts, succeed } from '../../harness/commands.ts';
-import { type Fleet, out, until } from '../../harness/fleet.ts';
+import { type Fleet, out } from '../../harness/fleet.ts';
 import { sentBytes } from '../../harness/sent-bytes.ts';
 import type { BackupSubject } from '../subject.ts';
 
@@ -46,8 +46,6 @@ export const subject: BackupSubject = {
     using connection = await connect(fleet, hosts);
     for (const table of TABLES) {
       await connection.query(`CREATE TABLE ${table} (key text PRIMARY KEY, value text)`, [], CONSISTENCY.all);
-      const read = () => connection.query(`SELECT key FROM ${table}`, [], CONSISTENCY.all);
-      await until(`all members have ${table}`, () => read().then(() => true));
       for (let key = 0; key < ROWS; key++) await insert(connection, table, `${key}`);
     }
     await connection.query('CREATE ROLE reader', [], CONSISTENCY.all);

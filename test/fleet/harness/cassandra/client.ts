@@ -10,10 +10,7 @@ const ATTEMPT_MS = 2_000;
 const OPERATION_MS = 10_000;
 /** Counting reads all rows in one query. The server's own timeout for that is 10 s. */
 const COUNT_MS = 30_000;
-/**
- * A schema change waits for all members. It must not be retried on a second member, which would create two tables with
- * the same name.
- */
+/** A schema change must not be retried on a second member, which would create two tables with the same name. */
 const SCHEMA_MS = 30_000;
 
 /**

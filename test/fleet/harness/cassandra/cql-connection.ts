@@ -1,6 +1,6 @@
 import { once } from 'node:events';
 import { connect, type Socket } from 'node:net';
-import { setTimeout as pause } from 'node:timers/promises';
+import { until } from '../fleet.ts';
 
 /** Consistency levels of the CQL protocol (native_protocol_v4.spec). */
 export const CONSISTENCY = { one: 1, quorum: 4, all: 5 } as const;
@@ -83,18 +83,15 @@ export async function cqlConnection(
   return { query, [Symbol.dispose]: () => socket.destroy() };
 }
 
-/**
- * A member that is still creating a table acknowledges writes to it and discards them, so drivers wait until all members
- * have the same schema. Like them, this goes on after a while, because a member that is down never agrees.
- */
+/** A member that is still creating a table acknowledges writes to it and discards them, so drivers wait for this too. */
 async function waitForSchemaAgreement(query: CqlConnection['query']): Promise<void> {
   const versionsIn = async (table: string): Promise<readonly string[]> =>
     (await query(`SELECT toJson(schema_version) FROM system.${table}`, [], CONSISTENCY.one)).flat();
-  const deadline = performance.now() + SCHEMA_AGREEMENT_MS;
-  while (performance.now() < deadline) {
-    if (new Set([...(await versionsIn('local')), ...(await versionsIn('peers'))]).size === 1) return;
-    await pause(200);
-  }
+  await until(
+    'all members have the same schema',
+    async () => new Set([...(await versionsIn('local')), ...(await versionsIn('peers'))]).size === 1,
+    SCHEMA_AGREEMENT_MS,
+  );
 }
 
 /** Returns a function that sends one request and waits for its response. */

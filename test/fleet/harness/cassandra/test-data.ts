@@ -1,8 +1,7 @@
 import type { Fleet } from '../fleet.ts';
 import { loginOf } from './client.ts';
-import { CONSISTENCY, type CqlConnection, cqlConnection, type Login } from './cql-connection.ts';
+import { CONSISTENCY, cqlConnection, type Login } from './cql-connection.ts';
 
-/** A schema change waits for all members to agree. */
 const STATEMENT_MS = 30_000;
 const ROWS = 300;
 const DELETED = 10;
@@ -14,7 +13,7 @@ const READER: Login = { user: 'reader', password: 'a reader' };
  */
 export async function writeKept(fleet: Fleet, host: string): Promise<void> {
   using client = await cqlConnection(fleet.host(host).address, await loginOf(fleet, host), STATEMENT_MS);
-  const run = (statement: string, ...values: readonly string[]) => queryWhenSchemaAgrees(client, statement, values);
+  const run = (statement: string, ...values: readonly string[]) => client.query(statement, values, CONSISTENCY.quorum);
   await run("CREATE KEYSPACE single WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 1}");
   await run('CREATE TABLE single.things (key text PRIMARY KEY, kind text, dropped text)');
   await run('CREATE INDEX things_by_kind ON single.things (kind)');
@@ -25,24 +24,6 @@ export async function writeKept(fleet: Fleet, host: string): Promise<void> {
   await run('ALTER TABLE single.things DROP dropped');
   await run(`CREATE ROLE ${READER.user} WITH LOGIN = true AND PASSWORD = '${READER.password}'`);
   await run(`GRANT SELECT ON KEYSPACE single TO ${READER.user}`);
-}
-
-/** Runs a statement, and retries while a member rejects it because it has not seen the latest schema yet. */
-async function queryWhenSchemaAgrees(
-  client: CqlConnection,
-  statement: string,
-  values: readonly string[],
-): Promise<void> {
-  const deadline = performance.now() + STATEMENT_MS;
-  for (;;) {
-    try {
-      await client.query(statement, values, CONSISTENCY.quorum);
-      return;
-    } catch (error) {
-      if (!String(error).includes('INCOMPATIBLE_SCHEMA') || performance.now() > deadline) throw error;
-      await new Promise((resolve) => setTimeout(resolve, 500));
-    }
-  }
 }
 
 /** Logs in as the role that `writeKept` created, and counts all rows and the rows found through the index. */
