@@ -41,6 +41,11 @@ test.each([
   expect(member.cassandra.queries).toEqual([{ statement, consistency }]);
 });
 
+test('checks for agreement when the server reports a schema change', async () => {
+  expect((await cql('CREATE TABLE a.b')).status).toBe(0);
+  expect(member.cassandra.queries.at(-1)?.statement).toBe('SELECT peer, schema_version FROM system.peers');
+});
+
 test('formats values', async () => {
   const cases = [
     [{ code: TYPE.bigint }, '7fffffffffffffff', '9223372036854775807'],

@@ -46,11 +46,11 @@ create_cluster() {
   retry_for 120 has_superuser || has_superuser || die "Could not create the superuser. See journalctl -u cassandra."
   if [ "$(start_mode)" = found ]; then
     [ "$passwords" = no ] || grep -qx 'user cassandra' /etc/cassandra/login || echo 'DROP ROLE IF EXISTS cassandra' | cql --host 127.0.0.1
-    # After the last statement, logins need a quorum and so fail until more members have joined.
+    # After the last statement, logins and queries need a quorum and so fail until more members have joined.
     echo 'found and copied' >"$first_start"
     for keyspace in system_distributed system_traces system_auth; do
       echo "ALTER KEYSPACE $keyspace WITH replication = $(replication "$copies")"
-    done | cql --host 127.0.0.1
+    done | cql --host 127.0.0.1 --no-wait
   fi
   systemctl stop cassandra
   become_member

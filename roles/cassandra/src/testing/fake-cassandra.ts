@@ -35,7 +35,8 @@ export class FakeCassandra {
   readonly queries: Query[] = [];
   readonly keyspaces = new Map<string, Replication>();
   readonly tables = new Map<string, readonly Row[]>([
-    ['system.local', [textRow({ key: 'local', data_center: 'dc1' })]],
+    ['system.local', [textRow({ key: 'local', data_center: 'dc1', schema_version: '1' })]],
+    ['system.peers', []],
     ['system_schema.dropped_columns', []],
   ]);
 
@@ -59,7 +60,7 @@ export class FakeCassandra {
     } else if (!statement.startsWith('CREATE TABLE ')) {
       throw new ServerError('fake', 'no viable alternative', 0x2000);
     }
-    return { rows: [] };
+    return { rows: [], changedSchema: true };
   }
 
   #rowsOf(table: string): readonly Row[] {

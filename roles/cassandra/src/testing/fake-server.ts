@@ -14,6 +14,7 @@ import { type FakeCassandra, int, withLength } from './fake-cassandra.ts';
 const OPCODE = { error: 0, startup: 1, authenticate: 3, options: 5, supported: 6, result: 8, login: 15, loggedIn: 16 };
 const HEADER_BYTES = 9;
 const ROWS = 2;
+const SCHEMA_CHANGE = 5;
 const HAS_MORE_PAGES = 2;
 const HAS_PAGE_SIZE = 4;
 const HAS_PAGE_STATE = 8;
@@ -22,7 +23,7 @@ const short = (value: number): Buffer => int(value).subarray(2);
 const string = (value: string): Buffer => Buffer.concat([short(value.length), Buffer.from(value)]);
 const encodeType = ({ code, info = [] }: ColumnType): Buffer[] => [short(code), ...[info].flat().flatMap(encodeType)];
 
-const encodePage = ({ rows, pageState }: Page): Buffer[] => [
+const encodeRows = ({ rows, pageState }: Page): Buffer[] => [
   int(ROWS),
   int(pageState ? HAS_MORE_PAGES : 0),
   int(rows[0]?.length ?? 0),
@@ -31,6 +32,9 @@ const encodePage = ({ rows, pageState }: Page): Buffer[] => [
   int(rows.length),
   ...rows.flat().map(({ bytes }) => withLength(bytes)),
 ];
+
+const encodePage = (page: Page): Buffer[] =>
+  page.changedSchema ? [int(SCHEMA_CHANGE), ...['UPDATED', 'KEYSPACE', 'keyspace'].map(string)] : encodeRows(page);
 
 function decodeQuery(body: Buffer): Query {
   const end = 4 + body.readInt32BE();

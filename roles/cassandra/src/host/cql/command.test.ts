@@ -1,6 +1,7 @@
+import { ConnectionError } from '@rolecall/roles/program';
 import { simulate, sweepFaults } from '@rolecall/roles/sweep';
 import { CONTRACT } from '../../testing/contract.ts';
-import { FakeCassandra } from '../../testing/fake-cassandra.ts';
+import { FakeCassandra, textRow } from '../../testing/fake-cassandra.ts';
 import { simulatedContext } from '../../testing/simulated-member.ts';
 import { cql } from './command.ts';
 
@@ -22,11 +23,60 @@ test('no fault repeats or skips a statement, or passes for an ALTER TABLE that w
   await sweepFaults({
     stall: '90s',
     setup: ({ files }) => ({ cassandra: new FakeCassandra(), files, stdin: statements.join('\n') }),
-    run: (member, attempt) => cql(simulatedContext(member, attempt, '--repeated')),
+    run: (member, attempt) => cql(simulatedContext(member, attempt, '--repeated', '--no-wait')),
     check({ cassandra }, { status, fault }) {
       const received = cassandra.queries.splice(0).map(({ statement }) => statement);
       expect(received).toEqual(fault ? statements.slice(0, received.length) : statements);
       expect(status === 'succeeded').toBe(fault === undefined);
     },
+  });
+});
+
+describe('after a schema change', () => {
+  const CREATE = 'CREATE TABLE a.b';
+  const NEXT = 'SELECT key FROM system.local';
+  const peers = (...versions: string[]) =>
+    versions.map((schema_version, index) => textRow({ peer: `10.0.0.${index + 1}`, schema_version }));
+
+  /** This member has version 1. Each poll gets the next of `views`, and the last one repeats. */
+  async function changeSchema(views: string[][], down = '') {
+    const cassandra = new FakeCassandra();
+    const handle = cassandra.handle.bind(cassandra);
+    cassandra.handle = (query) => {
+      if (query.statement.endsWith('system.peers') && views.length > 0)
+        cassandra.tables.set('system.peers', peers(...(views.shift() ?? [])));
+      return handle(query);
+    };
+    const { error } = await simulate({
+      setup: ({ files }) => ({ cassandra, files, stdin: `${CREATE}\n${NEXT}` }),
+      run(member, attempt) {
+        const context = simulatedContext(member, attempt);
+        const refused = () => Promise.reject(new ConnectionError('refused', { wasSent: false }));
+        return cql({ ...context, connect: (to) => (to?.host === down ? refused() : context.connect(to)) });
+      },
+    });
+    const statements = cassandra.queries.map(({ statement }) => statement);
+    const polls = statements.filter((statement) => statement.endsWith('system.peers')).length;
+    return { error: error?.message, polls, ranNext: statements.at(-1) === NEXT };
+  }
+
+  test('waits until every member has it', async () => {
+    const views = [
+      ['0', '0'],
+      ['1', '0'],
+      ['1', '1'],
+    ];
+    expect(await changeSchema(views)).toEqual({ polls: 3, ranNext: true });
+  });
+
+  test('does not wait for a member that is down or joining', async () => {
+    expect(await changeSchema([['1', '0', '']], '10.0.0.2')).toEqual({ polls: 1, ranNext: true });
+  });
+
+  test('stops if a member that is up never gets it', async () => {
+    expect(await changeSchema([['0', '0', '1']], '10.0.0.1')).toMatchObject({
+      error: expect.stringContaining('the schema was changed, but has not reached 10.0.0.2 after 1m'),
+      ranNext: false,
+    });
   });
 });

@@ -2,8 +2,10 @@ import { parseArgs } from 'node:util';
 import { messageOf, ProgramError } from '@rolecall/roles/program';
 import type { Context } from '../context.ts';
 import { records } from '../records.ts';
+import { formatCell } from './format.ts';
 import { ping } from './ping.ts';
-import { execute, selectKeys } from './queries.ts';
+import { pages, selectKeys } from './queries.ts';
+import { waitForSchemaAgreement } from './schema-agreement.ts';
 import { CONSISTENCY, type Consistency, ServerError } from './session.ts';
 
 const OPTIONS = {
@@ -17,6 +19,8 @@ const OPTIONS = {
   keys: { type: 'boolean' },
   /** An ALTER TABLE may fail because it has been done before. */
   repeated: { type: 'boolean' },
+  /** Do not wait for a schema change to reach the other members. */
+  'no-wait': { type: 'boolean' },
 } as const;
 
 function parseOptions(args: readonly string[]) {
@@ -35,7 +39,8 @@ export const isAlreadyDone = (statement: string, error: unknown): boolean =>
   /was not found in table|conflicts with an existing column/.test(error.message);
 
 /** `cassandra-cql`: runs one statement per line of input, and prints tab-separated rows. Stops at the first error. */
-export async function cql({ args, settings, streams, connect }: Context): Promise<void> {
+export async function cql(context: Context): Promise<void> {
+  const { args, settings, streams, connect } = context;
   const { consistency, ...options } = parseOptions(args);
   if (!isConsistency(consistency)) throw new ProgramError(`cassandra-cql: unknown consistency level ${consistency}`);
   if (options.ping) return ping(settings.client, options.host);
@@ -45,7 +50,10 @@ export async function cql({ args, settings, streams, connect }: Context): Promis
     if (options.keys) {
       for await (const keys of selectKeys(session, statement, level, terminator)) await streams.stdout(keys);
     } else {
-      for (const row of await execute(session, statement, level)) await streams.stdout(row.join('\t') + terminator);
+      for await (const { rows, changedSchema } of pages(session, { statement, consistency: level })) {
+        for (const row of rows) await streams.stdout(row.map(formatCell).join('\t') + terminator);
+        if (changedSchema && !options['no-wait']) await waitForSchemaAgreement(context, session);
+      }
     }
   }
   for await (const statement of records(streams.stdin(), terminator)) {

@@ -23,12 +23,18 @@ import {
 /** Cassandra 3.11 to 5.0 all support this version. */
 const PROTOCOL_VERSION = 4;
 
+interface DriverResult {
+  readonly rows?: unknown[];
+  readonly meta?: { readonly pageState?: Buffer };
+  readonly schemaChange?: unknown;
+}
+
 interface DriverConnection {
   readonly connected: boolean;
   readonly encoder: { decode(bytes: Cell['bytes'], type: Cell['type']): void };
   readonly netClient?: { readonly authorizationError?: unknown; destroy(): void };
   openAsync(): Promise<void>;
-  send(request: unknown, options: null): Promise<{ rows?: unknown[]; meta?: { pageState?: Buffer } }>;
+  send(request: unknown, options: null): Promise<DriverResult>;
 }
 
 interface DriverError extends Error {
@@ -81,9 +87,13 @@ async function send(connection: DriverConnection, query: Query): Promise<Page> {
   // A drill compares keys byte for byte. The driver's own rows also merge columns that have the same name.
   const cells: Cell[] = [];
   connection.encoder.decode = (bytes, type) => void cells.push({ bytes, type });
-  const { rows = [], meta } = await connection.send(request, null);
+  const { rows = [], meta, schemaChange } = await connection.send(request, null);
   const width = cells.length / rows.length;
-  return { rows: rows.map((_, index) => cells.slice(index * width, (index + 1) * width)), pageState: meta?.pageState };
+  return {
+    rows: rows.map((_, index) => cells.slice(index * width, (index + 1) * width)),
+    pageState: meta?.pageState,
+    changedSchema: schemaChange !== undefined,
+  };
 }
 
 export async function openSession(endpoint: Endpoint, credentials: Credentials): Promise<Session> {

@@ -41,6 +41,7 @@ export interface Page {
   readonly rows: readonly (readonly Cell[])[];
   /** Set if another page follows. */
   readonly pageState?: Buffer | undefined;
+  readonly changedSchema?: boolean;
 }
 
 /** One connection to one member. It sends one query at a time, and never repeats it. */
