@@ -55,5 +55,6 @@ export function simulatedContext(member: SimulatedMember, attempt: Attempt, ...a
       [Symbol.dispose]: () => undefined,
     };
   };
-  return { ...context, streams, connect };
+  const ping: Context['ping'] = (host = 'cassandra') => attempt.call(host, 'ping', () => undefined);
+  return { ...context, streams, connect, ping };
 }

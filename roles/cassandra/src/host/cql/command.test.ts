@@ -23,9 +23,12 @@ test('no fault repeats or skips a statement, or passes for an ALTER TABLE that w
   await sweepFaults({
     stall: '90s',
     setup: ({ files }) => ({ cassandra: new FakeCassandra(), files, stdin: statements.join('\n') }),
-    run: (member, attempt) => cql(simulatedContext(member, attempt, '--repeated', '--no-wait')),
+    run: (member, attempt) => cql(simulatedContext(member, attempt, '--repeated')),
     check({ cassandra }, { status, fault }) {
-      const received = cassandra.queries.splice(0).map(({ statement }) => statement);
+      const received = cassandra.queries
+        .splice(0)
+        .map(({ statement }) => statement)
+        .filter((statement) => !statement.includes('schema_version'));
       expect(received).toEqual(fault ? statements.slice(0, received.length) : statements);
       expect(status === 'succeeded').toBe(fault === undefined);
     },
@@ -50,9 +53,9 @@ describe('after a schema change', () => {
     const { error } = await simulate({
       setup: ({ files }) => ({ cassandra, files, stdin: `${CREATE}\n${NEXT}` }),
       run(member, attempt) {
-        const context = simulatedContext(member, attempt);
-        const refused = () => Promise.reject(new ConnectionError('refused', { wasSent: false }));
-        return cql({ ...context, connect: (to) => (to?.host === down ? refused() : context.connect(to)) });
+        // The members that are not down are too busy to reply.
+        const ping = (host?: string) => Promise.reject(new ConnectionError('no reply', { wasSent: host !== down }));
+        return cql({ ...simulatedContext(member, attempt), ping });
       },
     });
     const statements = cassandra.queries.map(({ statement }) => statement);
@@ -75,7 +78,7 @@ describe('after a schema change', () => {
 
   test('stops if a member that is up never gets it', async () => {
     expect(await changeSchema([['0', '0', '1']], '10.0.0.1')).toMatchObject({
-      error: expect.stringContaining('the schema was changed, but has not reached 10.0.0.2 after 1m'),
+      error: expect.stringMatching(/the schema was changed.*has not reached 10.0.0.2 after 2m/),
       ranNext: false,
     });
   });

@@ -3,8 +3,7 @@ import { messageOf, ProgramError } from '@rolecall/roles/program';
 import type { Context } from '../context.ts';
 import { records } from '../records.ts';
 import { formatCell } from './format.ts';
-import { ping } from './ping.ts';
-import { pages, selectKeys } from './queries.ts';
+import { selectKeys } from './queries.ts';
 import { waitForSchemaAgreement } from './schema-agreement.ts';
 import { CONSISTENCY, type Consistency, ServerError } from './session.ts';
 
@@ -40,20 +39,19 @@ export const isAlreadyDone = (statement: string, error: unknown): boolean =>
 
 /** `cassandra-cql`: runs one statement per line of input, and prints tab-separated rows. Stops at the first error. */
 export async function cql(context: Context): Promise<void> {
-  const { args, settings, streams, connect } = context;
+  const { args, streams, connect, ping } = context;
   const { consistency, ...options } = parseOptions(args);
   if (!isConsistency(consistency)) throw new ProgramError(`cassandra-cql: unknown consistency level ${consistency}`);
-  if (options.ping) return ping(settings.client, options.host);
+  if (options.ping) return ping(options.host);
   const terminator = options.zero ? '\0' : '\n';
   using session = await connect(options);
   async function run(statement: string, level: Consistency): Promise<void> {
     if (options.keys) {
       for await (const keys of selectKeys(session, statement, level, terminator)) await streams.stdout(keys);
     } else {
-      for await (const { rows, changedSchema } of pages(session, { statement, consistency: level })) {
-        for (const row of rows) await streams.stdout(row.map(formatCell).join('\t') + terminator);
-        if (changedSchema && !options['no-wait']) await waitForSchemaAgreement(context, session);
-      }
+      const { rows, changedSchema } = await session.send({ statement, consistency: level });
+      for (const row of rows) await streams.stdout(row.map(formatCell).join('\t') + terminator);
+      if (changedSchema && !options['no-wait']) await waitForSchemaAgreement(context, session);
     }
   }
   for await (const statement of records(streams.stdin(), terminator)) {

@@ -8,11 +8,11 @@ export const quoteName = (...parts: readonly string[]): string =>
   parts.map((part) => `"${part.replaceAll('"', '""')}"`).join('.');
 export const quoteText = (text: string): string => `'${text.replaceAll("'", "''")}'`;
 
-export async function* pages(session: Session, query: Query): AsyncIterable<Page> {
+async function* pages(session: Session, query: Query): AsyncIterable<Page['rows']> {
   let pageState: Buffer | undefined;
   do {
     const page = await session.send({ ...query, pageState });
-    yield page;
+    yield page.rows;
     pageState = page.pageState;
   } while (pageState !== undefined);
 }
@@ -24,7 +24,7 @@ export async function execute(
   consistency: Consistency = 'LOCAL_QUORUM',
 ): Promise<string[][]> {
   const result: string[][] = [];
-  for await (const { rows } of pages(session, { statement, consistency }))
+  for await (const rows of pages(session, { statement, consistency }))
     for (const row of rows) result.push(row.map(formatCell));
   return result;
 }
@@ -50,6 +50,6 @@ export async function* selectKeys(
   consistency: Consistency,
   terminator = '\n',
 ): AsyncIterable<string> {
-  for await (const { rows } of pages(session, { statement, consistency, pageSize: KEYS_PER_PAGE }))
+  for await (const rows of pages(session, { statement, consistency, pageSize: KEYS_PER_PAGE }))
     yield rows.map((row) => formatKey(row) + terminator).join('');
 }

@@ -1,40 +1,38 @@
-import { ConnectionError, ProgramError } from '@rolecall/roles/program';
+import { ConnectionError, messageOf, ProgramError } from '@rolecall/roles/program';
 import type { Context } from '../context.ts';
 import { execute, select } from './queries.ts';
 import type { Session } from './session.ts';
 
-const TIMEOUT = '1m';
+/** A member that missed a change fetches it after a minute. */
+const TIMEOUT = '2m';
 
-class Disagreement extends ProgramError {}
+/** CQL does not tell which members are up. A member that takes the connection but is slow to reply counts as up. */
+const isUp = ({ ping }: Context, host: string): Promise<boolean> =>
+  ping(host).then(
+    () => true,
+    (error: unknown) => !(error instanceof ConnectionError) || error.wasSent,
+  );
 
-/** CQL does not tell which members are up. Like the drivers, this counts one that takes no clients as down. */
-async function isUp({ connect }: Context, host: string): Promise<boolean> {
-  try {
-    using _ = await connect({ host });
-    return true;
-  } catch (error) {
-    return !(error instanceof ConnectionError);
-  }
-}
-
-async function membersBehind(context: Context, session: Session): Promise<readonly string[]> {
+async function checkAgreement(context: Context, session: Session): Promise<void> {
   const [local] = await select(session, ['schema_version'], 'system.local');
   const peers = await execute(session, 'SELECT peer, schema_version FROM system.peers');
   // A member that is still joining has no version.
   const behind = peers.flatMap(([peer, version]) => (peer && version && version !== local?.schema_version ? peer : []));
   const areUp = await Promise.all(behind.map((peer) => isUp(context, peer)));
-  return behind.filter((_, index) => areUp[index]);
+  const missing = behind.filter((_, index) => areUp[index]);
+  if (missing.length > 0) throw new ProgramError(`it has not reached ${missing.join(', ')} after ${TIMEOUT}`);
 }
 
 /** A member that is still creating a table acknowledges writes to it, and discards them. */
 export async function waitForSchemaAgreement(context: Context, session: Session): Promise<void> {
-  async function check(): Promise<void> {
-    const behind = await membersBehind(context, session);
-    if (behind.length > 0)
-      throw new Disagreement(
-        `cassandra-cql: the schema was changed, but has not reached ${behind.join(', ')} after ${TIMEOUT}. ` +
-          'Writes that need the change can be lost until `nodetool describecluster` shows one schema version.',
+  const when = (error: unknown): boolean => !(error instanceof ConnectionError);
+  await context
+    .retry(() => checkAgreement(context, session), { timeout: TIMEOUT, when })
+    .catch((cause: unknown) => {
+      throw new ProgramError(
+        `cassandra-cql: the schema was changed, but the members may not agree on it: ${messageOf(cause)}. ` +
+          'Before you write, wait until `nodetool describecluster` shows one schema version.',
+        { cause },
       );
-  }
-  await context.retry(check, { timeout: TIMEOUT, when: (error) => error instanceof Disagreement });
+    });
 }
