@@ -1,5 +1,6 @@
 import { jest } from '@jest/globals';
-import { lineView, terminalView } from './live.ts';
+import { type LiveView, lineView, terminalView } from './live.ts';
+import { QUIET_MS } from './tree.ts';
 
 const source = { file: 'site.ts', line: 1, column: 1 };
 const change = (kind: string, key: string, action: string, differences: object[] = []) => ({
@@ -73,6 +74,24 @@ test('a terminal has a status line for each host', () => {
     '  a  db  working: 1 planned change left',
     '  b  db  waiting: db@a goes first',
   ]);
+});
+
+test.each([
+  ['an event just before a periodic redraw', QUIET_MS / 4 - 50, () => undefined],
+  ["a job's late output", 0, (live: LiveView) => live.say('done')],
+])('a terminal draws no status after the end, despite %s', (_, eventAt, afterwards) => {
+  jest.useFakeTimers();
+  const write = jest.fn();
+  const live = terminalView({ write } as never);
+  jest.advanceTimersByTime(eventAt);
+  live.see({ seq: 1, at: 0, body: opening(undefined)[0] } as never);
+  jest.advanceTimersByTime(eventAt === 0 ? 100 : 60);
+  live.end();
+  afterwards(live);
+  write.mockClear();
+  jest.advanceTimersByTime(1000);
+  jest.useRealTimers();
+  expect(write).not.toHaveBeenCalled();
 });
 
 test('--verbose prints every event', () => {

@@ -50,6 +50,7 @@ export function terminalView(stream: NodeJS.WriteStream, options: LiveOptions = 
   const narrate = narrator(style, 'terminal', options);
   let pending: Progress[] = [];
   let drawn = 0;
+  let hasEnded = false;
   let timer: NodeJS.Timeout | undefined;
   const silence = new Silence(QUIET_MS / 4, () => draw());
   const flush = () => {
@@ -60,6 +61,7 @@ export function terminalView(stream: NodeJS.WriteStream, options: LiveOptions = 
   };
   const draw = () => {
     timer = undefined;
+    if (hasEnded) return;
     flush();
     const status = treeLines(run, style, Math.min(12, stream.rows ?? 12), silence.lasts);
     const lines = status.map((line) => clip(line, stream.columns ?? 80));
@@ -80,6 +82,7 @@ export function terminalView(stream: NodeJS.WriteStream, options: LiveOptions = 
       timer ??= setTimeout(draw, 100);
     },
     end() {
+      hasEnded = true;
       silence.close();
       clearTimeout(timer);
       flush();
