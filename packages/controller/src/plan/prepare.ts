@@ -245,7 +245,7 @@ export async function prepareInstance(
     job: null,
   };
   const none = { ...common, catalog: null, secrets: [], becomes: null };
-  if (like === null && findHost(services.database, host) === undefined)
+  if (like === null && findHost(services.database, host)?.revoked !== false)
     return { ...none, outcome: 'unreachable', why: unreachableReason(services, host) };
   if (context === null) return { ...none, outcome: why?.code === 'deferred' ? 'skipped' : 'failed', why };
   if (indexOfHost(context.peers, host) === -1)

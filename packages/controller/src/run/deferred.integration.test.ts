@@ -2,6 +2,7 @@ import type { Facts, HostName, RunEvent, Sha256 } from '@rolecall/protocol';
 import { clusterRecord } from '../store/applied/cluster-records.ts';
 import { commit } from '../store/core/commit.ts';
 import { putFacts } from '../store/facts/facts.ts';
+import { revokeHost } from '../store/hosts/hosts.ts';
 import { bedForEach } from '../testing/bed.ts';
 import { all, outcomes } from '../testing/controller.ts';
 
@@ -27,6 +28,14 @@ test('shows what a deferred instance is waiting for', async () => {
   const deferred = planned.filter(({ outcome }) => outcome === 'skipped').map(({ instance }) => instance as string);
   expect(deferred).toEqual(DEFERRED);
   expect(planned.find(({ instance }) => instance === ('web@d' as never))?.fault?.message).toBe('known after store');
+});
+
+test('reports a revoked member as unreachable, because its facts will never arrive', async () => {
+  await commit(bed.controller.database, revokeHost(UNSEEN));
+  const planned = all(await bed.controller.finished(await bed.controller.plan()), 'planned');
+  expect(planned.filter(({ outcome }) => outcome === 'unreachable')).toMatchObject([
+    { instance: 'store@c', fault: { code: 'revoked' } },
+  ]);
 });
 
 test('plans and applies deferred instances in the same run, in dependency order', async () => {
