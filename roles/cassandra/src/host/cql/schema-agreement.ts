@@ -31,7 +31,8 @@ export async function waitForSchemaAgreement(context: Context, session: Session)
     .catch((cause: unknown) => {
       throw new ProgramError(
         `cassandra-cql: the schema was changed, but the members may not agree on it: ${messageOf(cause)}. ` +
-          'Before you write, wait until `nodetool describecluster` shows one schema version.',
+          'The statements after the change did not run. Run them once `nodetool describecluster` lists all members ' +
+          'under one schema version.',
         { cause },
       );
     });
