@@ -4,7 +4,7 @@ import { artifact } from '../artifacts/artifact.ts';
 import { HOSTS, SMALL } from '../fleet/harness/cassandra/fleet.ts';
 import { longTest } from '../fleet/harness/commands.ts';
 import { JRE, LAB_PARAMS, NODES, NOFILE } from '../fleet/harness/elasticsearch/fleet.ts';
-import { startFleet } from '../fleet/harness/fleet.ts';
+import { out, startFleet } from '../fleet/harness/fleet.ts';
 import { asMachine, NODE, PACKAGES, PROXY } from '../fleet/harness/kubernetes/fleet.ts';
 import { built, elasticsearchArchive, PUBLISHED, startUpstream } from '../fleet/harness/upstream.ts';
 import { followPage } from './walkthrough/follow.ts';
@@ -17,6 +17,10 @@ longTest('Cassandra', async () => {
     mirrors: upstream.mirrors(),
     changes: [["heap: '4GiB',", SMALL]],
   });
+  // The page omits the racks, because nodetool lists the members in no fixed order.
+  const status = await out(fleet.host('db-1'), 'nodetool', 'status', 'app');
+  const rackOf = (name: string) => new RegExp(`^UN +${fleet.host(name).address} .* (\\S+) *$`, 'm').exec(status)?.[1];
+  expect(['db-1', 'db-2', 'db-3'].map(rackOf)).toEqual(['a', 'b', 'c']);
 });
 
 longTest('Elasticsearch', async () => {
