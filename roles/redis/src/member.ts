@@ -81,9 +81,9 @@ export function memberProgram(host: Host, peers: readonly Host[], given: Settled
  * owner, so it belongs to root if only the server was purged and installed again. Any owner that lets them write is kept.
  */
 export function repairConfigFolder(engine: Engine): Declared {
-  const { configFolder } = pathsOf(engine);
+  const { configFolder, config, sentinelConfig } = pathsOf(engine);
   return command(`give ${configFolder} to the user ${engine}`, {
-    argv: ['sh', '-c', MAKE_WRITABLE_PROGRAM, 'sh', configFolder, engine, engine],
+    argv: ['sh', '-c', MAKE_WRITABLE_PROGRAM, 'sh', configFolder, engine, engine, config, sentinelConfig],
     unless: ['sh', '-c', IS_WRITABLE_PROGRAM, 'sh', configFolder, engine],
     onInterrupted: 'rerun',
   });

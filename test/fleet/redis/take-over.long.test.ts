@@ -11,7 +11,7 @@ const MEMBERS = "const members = ['db-1', 'db-2', 'db-3']";
 
 /**
  * Sets up Debian's Redis with a dump but no append-only file. Its data has moved to a separate disk, and a stale dump
- * remains in the old location.
+ * remains in the old location. Its configuration belongs to root.
  */
 const MOVED = `set -e
 apt-get install -y redis-server
@@ -22,6 +22,8 @@ install -d -o redis -g redis -m 750 /srv/redis
 mkdir -p /etc/systemd/system/redis-server.service.d
 printf '[Service]\\nReadWritePaths=/srv/redis\\n' >/etc/systemd/system/redis-server.service.d/disk.conf
 sed -i 's|^dir .*|dir /srv/redis|' /etc/redis/redis.conf
+chown -R root:root /etc/redis
+chmod -R u=rwX,go=rX /etc/redis
 systemctl daemon-reload
 systemctl start redis-server
 for each in $(seq 500); do echo "SET order:$each item-$each"; done | redis-cli --pipe

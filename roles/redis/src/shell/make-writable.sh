@@ -1,4 +1,15 @@
 #!/bin/sh
-# usage: make-writable DIR USER GROUP
+# usage: make-writable DIR USER GROUP [FILE...]
 # Gives DIR to the user and the group, and lets the user write there.
-chown "$2:$3" "$1" && chmod u+rwx "$1"
+# The user also gets each FILE in DIR, because the agent does not edit root's files in another user's directory.
+set -e
+directory=$1 user=$2 group=$3
+shift 3
+# If others can write to the directory, they could have put any file there.
+if [ -n "$(find -H "$directory" -maxdepth 0 -user root ! -perm /022)" ]; then
+  for file; do
+    [ ! -f "$file" ] || chown -h "$user" "$file"
+  done
+fi
+chown "$user:$group" "$directory"
+chmod u+rwx "$directory"
