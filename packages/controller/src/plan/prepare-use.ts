@@ -1,4 +1,4 @@
-import type { Fault, HostName, JsonObject, RunEventOf, SiteDocument, UseName } from '@rolecall/protocol';
+import type { Fault, HostName, JsonObject, RunEventOf, UseName } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import { WITHHELD } from '@rolecall/protocol/withheld';
 import { decide, isCluster } from './decisions/decide.ts';
@@ -14,10 +14,10 @@ import { fillOutputs, type LastGiven, NotKnownYet } from './outputs.ts';
 import type { PreparedUse, UseContext } from './prepared.ts';
 import { UNAPPROVED } from './scope/withheld.ts';
 import { rotationParams } from './secrets/rotation.ts';
-import { labelsFor, memberOf } from './selection/members.ts';
+import { labelsFor, type MemberOptions, memberOf } from './selection/members.ts';
+import { unreachableReason } from './selection/unreachable-reason.ts';
 
-export interface UseInputs {
-  readonly site: SiteDocument;
+export interface UseInputs extends MemberOptions {
   readonly graph: Graph;
   /** The uses prepared so far. */
   readonly uses: ReadonlyMap<string, PreparedUse>;
@@ -28,7 +28,6 @@ export interface UseInputs {
   readonly observes: boolean;
   readonly assumesBlank?: boolean | undefined;
   readonly asked: boolean;
-  readonly like: HostName | null;
   /** The use whose cluster is being bootstrapped again. */
   readonly anew?: UseName | undefined;
   /** Whether the run applies a version that is already deployed, without a person. */
@@ -59,7 +58,7 @@ export async function prepareUse(
   }
   const hosts = graph.hosts.get(name) ?? [];
   const base = { use: name, role, hosts, context: null, decision: null, jobs: [] };
-  const seen = await mapWithConcurrency(hosts, async (host) => memberOf(deps.services, site, host, known.like));
+  const seen = await mapWithConcurrency(hosts, async (host) => memberOf(deps.services, known, host));
   const peers = seen.filter((member) => member !== undefined);
   const unseen = hosts.find((_, index) => seen[index] === undefined);
   try {
@@ -68,9 +67,10 @@ export async function prepareUse(
       ...(await paramsOf(deps, evaluator, known, name, document.params)),
       ...(await rotationParams(deps, site.name, role, document)),
     };
-    if (peers.length === 0 || (unseen !== undefined && isCluster({ role }) && formsCluster({ role }))) {
-      return { ...base, why: deferredUntil(unseen ?? name) };
+    if (unseen !== undefined && (peers.length === 0 || (isCluster({ role }) && formsCluster({ role })))) {
+      return { ...base, why: deferredUntil(deps, unseen) };
     }
+    if (hosts.length === 0) throw new NotKnownYet(`${name} selects a host`);
     const asked = { use: name, params, peers, record: null, decided: {} };
     const context = { ...asked, params: { ...params, ...(await drillOverrides(evaluator, known, role, asked)) } };
     const settled = await decided(deps, evaluator, known, { role, hosts }, context).catch(async (error: unknown) => {
@@ -113,7 +113,7 @@ export async function paramsOf(
       evaluator,
       {
         ...known,
-        memberOf: async (host) => memberOf(deps.services, known.site, host, known.like),
+        memberOf: async (host) => memberOf(deps.services, known, host),
         labelsOf: (host) => labelsFor(deps.services, known.site, host),
       },
       written,
@@ -135,10 +135,10 @@ async function decided(
   return { context: { ...context, record: decision.record, decided: decision.decided }, decision };
 }
 
-const deferredUntil = (host: string): Fault => ({
+const deferredUntil = ({ services }: PlanDeps, host: HostName): Fault => ({
+  ...unreachableReason(services, host),
   code: 'deferred',
   message: `known after ${host} reports its facts`,
-  hint: `enroll it with: controller enroll --host ${host as HostName}`,
 });
 
 const isUnobserved = (error: unknown): error is ControllerError =>

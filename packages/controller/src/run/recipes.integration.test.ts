@@ -92,6 +92,13 @@ describe('a recipe', () => {
     expect(report).toBeDefined();
   });
 
+  test('replaces a member that was revoked first', async () => {
+    await commit(controller.database, revokeHost(b));
+    const events = await execute(replace);
+    expect(outcomes(events)).toMatchObject({ 'db.replace-take-out@-': 'changed', 'db@d': 'changed' });
+    expect(all(events, 'finished')).toMatchObject([{ outcome: 'changed' }]);
+  });
+
   test('causes the site to be rejected until it lists the new members', async () => {
     await execute(replace);
     await expect(controller.plan({ bundle: await bundle() })).rejects.toMatchObject({

@@ -26,7 +26,7 @@ import type { Prepared, PreparedUse, UseContext } from '../prepared.ts';
 import { scopeLocks } from '../scope-locks.ts';
 import { makeSecrets } from '../secrets/make-secrets.ts';
 import { factsAccessorFor, labelsFor } from '../selection/members.ts';
-import { type AffectedHosts, affectedHostsOf, sourceOf, withMembers } from './affected-hosts.ts';
+import { type AffectedHosts, affectedHostsOf, departingHostOf, sourceOf, withMembers } from './affected-hosts.ts';
 import { backupNotes } from './backup-notes.ts';
 import { asDrill, drilledSite, isCleanupOnly, withoutRevokedHosts } from './drill.ts';
 import { type RestoreAttempt, withoutMetRequirements } from './met-requirements.ts';
@@ -144,6 +144,7 @@ async function usesFor(
     observes: !isCleanupOnly(request),
     asked: asked ?? false,
     like: null,
+    departing: departingHostOf(request),
     anew: request.recipe === 'restore' || request.recipe === 'drill' ? request.use : undefined,
     throwaway: request.recipe === 'drill' ? request.use : undefined,
   };

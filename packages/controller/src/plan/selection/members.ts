@@ -38,15 +38,22 @@ const unknownAt = (path: string): Json => ({
   [path.split('.', 1).join()]: { unknown: 'the operator may not view this host' },
 });
 
-/** Returns a host as roles see it, from stored facts, or undefined if it has never connected. */
+export interface MemberOptions {
+  readonly site: SiteDocument;
+  /** The host whose facts stand in for hosts that have never connected. */
+  readonly like: HostName | null;
+  /** The host that a recipe takes out of a cluster. The cluster still counts it, even if it has been revoked. */
+  readonly departing?: HostName | null;
+}
+
+/** Returns a host as roles see it, from stored facts, or undefined if it has never connected or was revoked. */
 export async function memberOf(
   services: Services,
-  site: SiteDocument,
+  { site, like, departing }: MemberOptions,
   name: HostName,
-  like: HostName | null = null,
 ): Promise<Member | undefined> {
   return (
-    (await seenMember(services, site, name)) ??
+    (await seenMember(services, site, name, name === departing)) ??
     (like === null ? undefined : await modeledMember(services, site, name, like))
   );
 }
@@ -68,10 +75,15 @@ async function modeledMember(
   return facts === undefined ? undefined : { name, address, labels: { ...site.hosts[name]?.labels }, facts };
 }
 
-async function seenMember(services: Services, site: SiteDocument, name: HostName): Promise<Member | undefined> {
+async function seenMember(
+  services: Services,
+  site: SiteDocument,
+  name: HostName,
+  mayBeRevoked = false,
+): Promise<Member | undefined> {
   const host = findHost(services.database, name);
   const stored = await sharedFactsOf(services.database, name);
-  if (host === undefined || host.revoked || stored === undefined) return undefined;
+  if (host === undefined || (host.revoked && !mayBeRevoked) || stored === undefined) return undefined;
   // Omit volatile facts and those that roles change themselves. A role's output must not vary over time, or as a result
   // of being applied.
   const { usage: _, services: __, packages: ___, ...facts } = stored;
