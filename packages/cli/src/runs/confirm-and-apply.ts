@@ -60,6 +60,7 @@ export async function confirmAndApply(
     return { code: exitCodeOf(view, detailed) };
   }
   const changes =
+    view.finished?.outcome === 'changed' ||
     [...view.instances.values()].some(({ planned }) => planned?.outcome === 'changed') ||
     view.notes.some(({ about }) => about === CONTROLLER_BACKUP_CHANGE);
   const isPrinted = (changes || view.finished?.fault != null) && options.json !== true;

@@ -116,8 +116,8 @@ function totals(run: RunView, { isTerminal }: Style): string {
     );
   const ok = planned.reduce((sum, event) => sum + event.okCount, 0);
   const unknown = [unknownOf(planned, 'unreachable', 'unreachable'), unknownOf(planned, 'failed', 'failed')].join('');
-  if (parts.length === 0) return `Plan: nothing to change, ${ok} unchanged.${unknown}`;
-  return `Plan: ${parts.join(', ')}, ${ok} unchanged.${unknown}`;
+  const none = planned.some(({ outcome }) => outcome === 'skipped') ? 'no change is known yet' : 'nothing to change';
+  return `Plan: ${parts.join(', ') || none}, ${ok} unchanged.${unknown}`;
 }
 
 /** Returns a sentence that counts the instances with `outcome`, or an empty string if there are none. */

@@ -58,6 +58,14 @@ describe('run output', () => {
     expect(text).toBe('Plan: nothing to change, 4 unchanged.\n');
   });
 
+  test('a plan with only deferred instances does not claim that nothing would change', () => {
+    const fault = { code: 'deferred', message: 'known after db.token' };
+    const deferred = { ...planned, outcome: 'skipped', changes: [], okCount: 0, fault };
+    expect(planText(viewOf(created, deferred), { style: plain, diff: false })).toBe(
+      '? redis@db-1: known after db.token\nNot known yet: its changes on db-1 (redis)\nPlan: no change is known yet, 0 unchanged.\n',
+    );
+  });
+
   test('a failed plan explains each failure and what to do next', () => {
     const failed = { ...planned, outcome: 'failed', changes: [], okCount: 0, fault };
     const offline = {

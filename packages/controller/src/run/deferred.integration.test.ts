@@ -30,6 +30,13 @@ test('shows what a deferred instance is waiting for', async () => {
   expect(planned.find(({ instance }) => instance === ('web@d' as never))?.fault?.message).toBe('known after store');
 });
 
+test('counts deferred instances as changes, even if nothing else would change', async () => {
+  await bed.controller.finished(await bed.controller.apply(await bed.controller.plan()));
+  const events = await bed.controller.finished(await bed.controller.plan());
+  expect(new Set(all(events, 'planned').map(({ outcome }) => outcome))).toEqual(new Set(['ok', 'skipped']));
+  expect(all(events, 'finished')).toMatchObject([{ outcome: 'changed' }]);
+});
+
 test('reports a revoked member as unreachable, because its facts will never arrive', async () => {
   await commit(bed.controller.database, revokeHost(UNSEEN));
   const planned = all(await bed.controller.finished(await bed.controller.plan()), 'planned');

@@ -51,12 +51,13 @@ const asNode = (node: PreparedInstance, applied: Sha256 | null): RunEventOf<'gra
   ...(node.step === undefined ? {} : { step: node.step.node }),
 });
 
-/** Returns the outcome of a whole plan. */
+/** Returns the outcome of a whole plan. An instance that cannot be planned yet may change, so it counts as a change. */
 export function planOutcome(planned: readonly RunEventOf<'planned'>[]): RunEventOf<'finished'>['outcome'] {
   const outcomes = new Set(planned.map(({ outcome }) => outcome));
   if (outcomes.has('failed')) return 'failed';
   if (outcomes.has('changed')) return 'changed';
-  return outcomes.has('unreachable') ? 'unreachable' : 'ok';
+  if (outcomes.has('unreachable')) return 'unreachable';
+  return outcomes.has('skipped') ? 'changed' : 'ok';
 }
 
 /** Rebuilds a run's state from its stored events. */
