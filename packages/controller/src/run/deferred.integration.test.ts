@@ -1,4 +1,5 @@
 import type { Facts, HostName, RunEvent, Sha256 } from '@rolecall/protocol';
+import { readPlan } from '../api/sites/read-plan.ts';
 import { clusterRecord } from '../store/applied/cluster-records.ts';
 import { commit } from '../store/core/commit.ts';
 import { putFacts } from '../store/facts/facts.ts';
@@ -32,9 +33,10 @@ test('shows what a deferred instance is waiting for', async () => {
 
 test('counts deferred instances as changes, even if nothing else would change', async () => {
   await bed.controller.finished(await bed.controller.apply(await bed.controller.plan()));
-  const events = await bed.controller.finished(await bed.controller.plan());
+  const plan = await bed.controller.plan();
+  const events = await bed.controller.finished(plan);
   expect(new Set(all(events, 'planned').map(({ outcome }) => outcome))).toEqual(new Set(['ok', 'skipped']));
-  expect(all(events, 'finished')).toMatchObject([{ outcome: 'changed' }]);
+  expect(await readPlan(bed.controller.database, plan)).toMatchObject({ outcome: 'changed', hosts: { count: 4 } });
 });
 
 test('reports a revoked member as unreachable, because its facts will never arrive', async () => {

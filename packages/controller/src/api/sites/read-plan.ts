@@ -101,7 +101,7 @@ class Reader {
       fault: this.#finished?.fault ?? null,
       instances: this.#instances,
       summary: { services: services.slice(0, MAX_NOTES), risks: risks.slice(0, MAX_NOTES), isHarmless },
-      hosts: summariseHosts([...inGraphOrder, ...this.#changed, ...(this.#changed.size > 0 ? this.#deferred : [])]),
+      hosts: summariseHosts([...inGraphOrder, ...this.#changed, ...this.#deferred]),
       all: new Set(instances.map(({ host }) => host)).size,
       away: summariseHosts(away.map(({ host }) => host)),
       disturbed: disturbed.slice(0, MAX_NOTES),
