@@ -8,7 +8,7 @@ shift 3
 # If others can write to the directory, they could have put any file there.
 if [ -n "$(find -H "$directory" -maxdepth 0 -user root ! -perm /022)" ]; then
   for file; do
-    [ ! -f "$file" ] || chown -h "$user" "$file"
+    if [ -f "$file" ] && [ ! -L "$file" ]; then chown "$user" "$file"; fi
   done
 fi
 chown "$user:$group" "$directory"
