@@ -30,11 +30,13 @@ const report = (what: string, ms: number) => process.stderr.write(`${what}: the 
 
 async function survives(fault: (run: RunInProgress) => Promise<void>, share?: number) {
   const { code, said, stdout, run } = await interruptApply(cluster, fault, share);
-  expect(code === 0 ? '' : `${said}\n${stdout.match(/"fault":\{.{0,300}/g)?.slice(0, 3)}`).toBe('');
+  const { jobs, linked, failed, ended } = await cluster.agents.stats();
+  const faults = stdout.match(/"fault":\{.{0,300}/g)?.slice(0, 3);
+  expect(code === 0 ? '' : `${said}\n${faults}\nagents: ${JSON.stringify({ linked, failed, ended })}`).toBe('');
   expect(JSON.parse(stdout).instances.map(({ outcome }: { outcome: string }) => outcome)).toEqual(
     Array(HOSTS + JOBS).fill('changed'),
   );
-  expect(Object.values((await cluster.agents.stats()).jobs)).toEqual(Array(JOBS).fill(1));
+  expect(Object.values(jobs)).toEqual(Array(JOBS).fill(1));
   // Agents drop a report once it is acknowledged, so a lost one would be missing here.
   const reports = await sql(
     `SELECT body::json #>> '{report,report}' AS kind, count(*)::int FROM run_event
