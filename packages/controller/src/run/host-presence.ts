@@ -7,11 +7,18 @@ export class HostPresence {
   /** In epoch milliseconds, or undefined if the host is connected. Missing until it first connects. */
   readonly #offlineSince = new Map<HostName, number | undefined>();
   /** Hosts that have not connected yet count as offline from this time. */
-  readonly #startedAt: number;
+  #startedAt: number;
+  /** Whether the previous leader's hosts are still arriving. A busy controller may take minutes to accept them all. */
+  #areArriving: boolean;
 
   constructor(services: Services) {
     this.#services = services;
     this.#startedAt = Date.now() + (services.reconnectGraceMs ?? 0);
+    this.#areArriving = services.reconnected !== undefined;
+    void services.reconnected?.then(() => {
+      this.#areArriving = false;
+      this.#startedAt = Math.max(this.#startedAt, Date.now());
+    });
   }
 
   record(host: HostName, isConnected: boolean): void {
@@ -22,6 +29,7 @@ export class HostPresence {
   offlineSince(host: HostName): number | undefined {
     if (this.#services.hub.isLinked(host)) return undefined;
     if (this.#services.standalone?.abandoned.has(host)) return 0;
+    if (this.#areArriving) return Date.now();
     return this.#offlineSince.has(host) ? this.#offlineSince.get(host) : this.#startedAt;
   }
 }
