@@ -43,9 +43,9 @@ function estimate(jobs: readonly Job[], passes: Passes): string {
 const buildsPackages = ({ file }: Job): boolean =>
   /publish\/(program|build)\.ts/.test(readFileSync(join(ROOT, file), 'utf8'));
 
-/** Two Cassandra clusters starve each other on 2 cores, and longest first would start them together. */
-const runsCassandra = ({ name }: Job): boolean =>
-  /cassandra|patch\/patch\.|manual\/clusters|wire\/(lab|demo)\./.test(name);
+/** A Cassandra cluster or 1,000 agents need both cores, and longest first would start two such jobs together. */
+const isHeavy = ({ name }: Job): boolean =>
+  /cassandra|cluster\/faults|patch\/patch\.|manual\/clusters|wire\/(lab|demo)\./.test(name);
 
 async function runJob({ name, file, env }: Job): Promise<Result> {
   console.log(`Starting ${name}`);
@@ -91,5 +91,5 @@ export async function runLong({ patterns, shard, list, release, minutes }: LongO
     if (performance.now() >= deadline) return notRun([job.name], 'did not fit into the time limit');
     return release ? runAndRecord(job, candidate) : runJob(job);
   };
-  return inLanes(jobs, work, (job) => buildsPackages(job) || runsCassandra(job));
+  return inLanes(jobs, work, (job) => buildsPackages(job) || isHeavy(job));
 }
