@@ -62,6 +62,17 @@ test("runs a host's services in one process, each with its own namespace, direct
   expect(find(list, /^\/var\/lib\/app\/store/)).toBeUndefined();
 });
 
+test('announces that the ports of a service close on the host that it leaves', () => {
+  const content = JSON.stringify({ mode: 'scaled', placement: { front: ['a', 'b'], store: ['b'] } });
+  const host = { answers: { applied: { is: 'value', value: { content } } } } as const;
+  const given = { mode: 'scaled', place: { front: ['a'], store: ['b'] }, release, settings: { level: 'info' } };
+  const tested = testRole(
+    (hosts, { secret }) => defineApp().on(hosts, { ...given, keys: { store: secret('app/store') } } as never),
+    { a: host, b: host },
+  );
+  expect(['a', 'b'].map((name) => tested.resource('service', 'app', name).mayStop)).toEqual([undefined, ['tcp/80']]);
+});
+
 test('gives each service its own pods in Kubernetes, and renames the Secret when the configuration changes', () => {
   const resourcesAt = (level: string) =>
     resources({ mode: 'kubernetes', image: 'app:1', release: undefined, settings: { level } });

@@ -107,7 +107,8 @@ export function defineServiceSet<
       const { mode, place } = params as HostParams;
       const placement = placementOf({ mode, services, hosts, place });
       const next = { mode, placement };
-      const before = valuesByHost(answers.applied).map(([, applied]) => applied);
+      const records = valuesByHost(answers.applied);
+      const before = records.map(([, applied]) => applied);
       const data: Data = Object.fromEntries(valuesByHost(answers.data));
       refuseLoss({ name: set.name, keeping: statefulServices }, { before, appliedOn, data }, next);
       const reinstalled = appliedOn.filter((host) => answers.applied[host]?.is === 'absent');
@@ -116,7 +117,8 @@ export function defineServiceSet<
         ...emptyStarts(statefulServices, reinstalled, data, next),
         ...unverifiedCopies(statefulServices, { before, appliedOn, data }, next),
       ];
-      return { placement, warnings, order: orderOf(hosts, before, next) };
+      const current = Object.fromEntries(records.map(([host, applied]) => [host, servicesOn(applied.placement, host)]));
+      return { placement, warnings, order: orderOf(hosts, before, next), current };
     },
     order: ({ decided, instances }) => decided.order.filter((host) => instances.includes(host)),
     ...(statefulServices.length > 0 && {

@@ -26,6 +26,8 @@ export interface Decision {
   readonly placement: Placement;
   readonly warnings: readonly DiagnosticText[];
   readonly order: readonly string[];
+  /** For each host, the services that it runs now, according to its own record. */
+  readonly current?: Readonly<Record<string, readonly string[]>>;
 }
 
 export interface Member {
@@ -55,6 +57,9 @@ export function processOn(set: AnySet, { use, params, host, peers, decided }: Me
     places: Object.fromEntries(places),
   });
 }
+
+const portNumbers = (set: AnySet, services: readonly string[]): readonly number[] =>
+  services.flatMap((name) => Object.values(set.services[name]?.ports ?? {}));
 
 const unitText = (set: AnySet, services: readonly string[], args: readonly string[]): string => {
   const { release, data } = serviceSetPaths(set.name);
@@ -97,6 +102,8 @@ export function resourcesOn(set: AnySet, member: Member): readonly Declared[] {
   });
   const applied: Applied = { mode: params.mode, placement: decided.placement };
   const args = set.words({ ...running, configFile } as never);
+  const leaving = member.decided.current?.[member.host.name]?.filter((other) => !running.services.includes(other));
+  const closed = portNumbers(set, leaving ?? []);
   const daemon = unit(`${name}.service`, { content: unitText(set, running.services, args) });
   return [
     user(name, { system: true }),
@@ -109,7 +116,12 @@ export function resourcesOn(set: AnySet, member: Member): readonly Declared[] {
     release,
     config,
     daemon,
-    service(name, { enabled: true, running: true, restartOn: [release, config, daemon] }),
+    service(name, {
+      enabled: true,
+      running: true,
+      restartOn: [release, config, daemon],
+      ...(closed.length > 0 && { mayStop: closed.map((port) => `tcp/${port}`) }),
+    }),
     // Written last, so that it only records a placement that was fully applied.
     file(paths.applied, { content: `${JSON.stringify(applied)}\n` }),
   ];
@@ -120,7 +132,7 @@ export function probeOf(set: AnySet, member: Member): Asked<unknown> {
   const running = processOn(set, member);
   const custom = set.probe?.(running as never);
   if (custom !== undefined) return custom;
-  const ports = running.services.flatMap((serviceName) => Object.values(set.services[serviceName]?.ports ?? {}));
+  const ports = portNumbers(set, running.services);
   return ask.command(['bash', '-c', PORTS_PROGRAM, 'bash', running.address, ...ports.map(String)], {
     until: ({ exitCode, stderr }) => exitCode === 0 || stderr.trim(),
   });
