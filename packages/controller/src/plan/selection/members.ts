@@ -40,7 +40,7 @@ const unknownAt = (path: string): Json => ({
 
 export interface MemberOptions {
   readonly site: SiteDocument;
-  /** The host whose facts stand in for hosts that have never connected. */
+  /** The host whose facts are used for hosts that have never connected. */
   readonly like: HostName | null;
   /** The host that a recipe takes out of a cluster. The cluster still counts it, even if it has been revoked. */
   readonly departing?: HostName | null;
