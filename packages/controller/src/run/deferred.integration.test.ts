@@ -37,6 +37,9 @@ test('counts deferred instances as changes, even if nothing else would change', 
   const events = await bed.controller.finished(plan);
   expect(new Set(all(events, 'planned').map(({ outcome }) => outcome))).toEqual(new Set(['ok', 'skipped']));
   expect(await readPlan(bed.controller.database, plan)).toMatchObject({ outcome: 'changed', hosts: { count: 4 } });
+  await commit(bed.controller.database, revokeHost(UNSEEN));
+  const withUnreachable = await bed.controller.finished(await bed.controller.plan());
+  expect(all(withUnreachable, 'finished')).toMatchObject([{ outcome: 'changed' }]);
 });
 
 test('reports a revoked member as unreachable, because its facts will never arrive', async () => {

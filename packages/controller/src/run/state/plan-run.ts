@@ -55,9 +55,8 @@ const asNode = (node: PreparedInstance, applied: Sha256 | null): RunEventOf<'gra
 export function planOutcome(planned: readonly RunEventOf<'planned'>[]): RunEventOf<'finished'>['outcome'] {
   const outcomes = new Set(planned.map(({ outcome }) => outcome));
   if (outcomes.has('failed')) return 'failed';
-  if (outcomes.has('changed')) return 'changed';
-  if (outcomes.has('unreachable')) return 'unreachable';
-  return outcomes.has('skipped') ? 'changed' : 'ok';
+  if (outcomes.has('changed') || outcomes.has('skipped')) return 'changed';
+  return outcomes.has('unreachable') ? 'unreachable' : 'ok';
 }
 
 /** Rebuilds a run's state from its stored events. */
